@@ -43,9 +43,9 @@ func irreproducibleReason(subject locks.Subject) string {
 }
 
 // isNondeterministic tells whether a run that violates a promise does not always do so.
-func isNondeterministic(t *testing.T, subject locks.Subject, bounds Bounds, schedule string) bool {
+func isNondeterministic(t *testing.T, replayer *Replayer, bounds Bounds, schedule string) bool {
 	for range 3 * repetitions {
-		if report, err := TryReplay(t, subject, bounds, schedule); err != nil || report.Verdict != verdict.Broken {
+		if report, err := replayer.report(t, bounds, schedule); err != nil || report.Verdict != verdict.Broken {
 			return true
 		}
 	}

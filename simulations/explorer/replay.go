@@ -29,9 +29,7 @@ func Replay(t *testing.T, subject locks.Subject, bounds Bounds, schedule string)
 // TryReplay is Replay that returns an error if a step is not enabled.
 func TryReplay(t *testing.T, subject locks.Subject, bounds Bounds, schedule string) (verdict.Report, error) {
 	t.Helper()
-	bounds.Expiries, bounds.Faults = len(schedule), len(schedule)
-	at, err := ReplayPosition(t, subject, bounds, schedule)
-	return at.Report, err
+	return NewReplayer(subject).report(t, bounds, schedule)
 }
 
 // Position is the end of a replayed schedule.
@@ -46,17 +44,44 @@ type Position struct {
 // ReplayPosition is TryReplay that respects all bounds, and also returns the steps that are enabled afterwards.
 func ReplayPosition(t *testing.T, subject locks.Subject, bounds Bounds, schedule string) (at Position, err error) {
 	t.Helper()
+	return NewReplayer(subject).Position(t, bounds, schedule)
+}
+
+// Replayer replays many schedules of one lock. It runs the preflight checks only once, because they take longer than a
+// replay. It is not safe for concurrent use.
+type Replayer struct {
+	subject locks.Subject
+	lock    *preflight.Result // nil before the first replay
+}
+
+// NewReplayer returns a Replayer. It does not run the lock yet.
+func NewReplayer(subject locks.Subject) *Replayer { return &Replayer{subject: subject} }
+
+// report is like TryReplay.
+func (r *Replayer) report(t *testing.T, bounds Bounds, schedule string) (verdict.Report, error) {
+	t.Helper()
+	bounds.Expiries, bounds.Faults = len(schedule), len(schedule)
+	at, err := r.Position(t, bounds, schedule)
+	return at.Report, err
+}
+
+// Position is like ReplayPosition.
+func (r *Replayer) Position(t *testing.T, bounds Bounds, schedule string) (at Position, err error) {
+	t.Helper()
 	steps, retry := strings.CutSuffix(schedule, retrySuffix)
 	if err := checkSchedule(steps); err != nil {
 		return at, err
 	}
 	bounds.Actors = cmp.Or(bounds.Actors, ActorsIn(steps))
-	bounds = bounds.withDefaults(t, subject)
-	lock := preflight.Check(t, subject)
+	bounds = bounds.withDefaults(t, r.subject)
+	if r.lock == nil {
+		r.lock = new(preflight.Check(t, r.subject))
+	}
+	lock := *r.lock
 	if lock.Said != nil {
 		return Position{Report: *lock.Said}, nil
 	}
-	subject = lock.Adapt(subject)
+	subject := lock.Adapt(r.subject)
 	for try := range maxRuns {
 		problem := embedded.Run(t, subject, bounds.Actors, bounds.Check, func(w *world.World) {
 			at, err = newExecution(w, lock, bounds).replay(steps)
@@ -104,14 +129,15 @@ func (e *explorer) reportViolation(t *testing.T) verdict.Report {
 // replayViolation returns the report, with the trace, of a schedule that has violated a promise.
 func replayViolation(t *testing.T, subject locks.Subject, bounds Bounds, schedule string) verdict.Report {
 	t.Helper()
-	found, err := TryReplay(t, subject, bounds, schedule+retrySuffix)
+	replayer := NewReplayer(subject)
+	found, err := replayer.report(t, bounds, schedule+retrySuffix)
 	if err == nil && found.Verdict != verdict.Broken && subject.Counts {
 		return verdict.Report{Verdict: verdict.NotJudged, Reason: countsReason}
 	}
 	if err != nil || found.Verdict != verdict.Broken {
 		t.Fatalf("%s violated a promise, but does not when it is replayed: the explorer has merged two different states", schedule)
 	}
-	if !isNondeterministic(t, subject, bounds, schedule) {
+	if !isNondeterministic(t, replayer, bounds, schedule) {
 		found.Schedule, found.Tries = schedule, 0
 	}
 	return found

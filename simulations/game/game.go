@@ -39,6 +39,7 @@ type Game struct {
 	current      state
 	hints        int // given since the last move
 	input        *bufio.Reader
+	replayers    []*explorer.Replayer     // one for each level
 	replays      map[state]position       // cache of replay
 	shortestWins map[state]verdict.Report // cache of shortestWin
 }
@@ -64,10 +65,7 @@ const (
 
 // Play runs the game until the player quits or the input ends.
 func (g *Game) Play() End {
-	g.input, g.replays = bufio.NewReader(g.In), map[state]position{}
-	if g.shortestWins == nil {
-		g.shortestWins = map[state]verdict.Report{}
-	}
+	g.prepare()
 	if first := g.replay(g.current); first.end() != Left {
 		fmt.Fprint(g.Out, translate.Lines(first.Report.String()))
 		return NotJudged
@@ -106,4 +104,15 @@ func (g *Game) Play() End {
 // canClear reports whether the output is a terminal that accepts control sequences.
 func (g *Game) canClear() bool {
 	return g.Terminal && os.Getenv("TERM") != "dumb" && os.Getenv("NO_COLOR") == ""
+}
+
+// prepare creates the reader of the input, and the caches.
+func (g *Game) prepare() {
+	g.input, g.replays, g.replayers = bufio.NewReader(g.In), map[state]position{}, nil
+	for _, level := range g.Levels {
+		g.replayers = append(g.replayers, explorer.NewReplayer(level))
+	}
+	if g.shortestWins == nil {
+		g.shortestWins = map[state]verdict.Report{}
+	}
 }

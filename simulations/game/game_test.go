@@ -152,7 +152,8 @@ func TestHintsAfterAPrefixOfTheBestMove(t *testing.T) {
 		{levels[0], explorer.Bounds{Faults: 1, Check: []judge.Invariant{judge.NoOrphan}}, "ArA", "A"},
 		{levels[4], explorer.Bounds{Check: []judge.Invariant{judge.Fenced}}, "AtBBA2", "AtBBA"},
 	} {
-		g := &Game{T: t, Levels: []locks.Subject{test.lock}, Bounds: test.bounds, replays: map[state]position{}, shortestWins: map[state]verdict.Report{}}
+		g := &Game{T: t, Levels: []locks.Subject{test.lock}, Bounds: test.bounds}
+		g.prepare()
 		require.Equal(t, test.best, g.shortestWin(g.current).Schedule)
 		g.current.moves = test.moves
 		g.followHints(test.moves)

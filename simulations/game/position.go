@@ -62,7 +62,7 @@ func (g *Game) replay(s state) position {
 	}
 	pos := position{moves: len(stepsOf(s.moves))}
 	for range maxReplays {
-		result, err := explorer.ReplayPosition(g.T, g.Levels[s.level], g.bounds(s), s.moves)
+		result, err := g.replayers[s.level].Position(g.T, g.bounds(s), s.moves)
 		if err != nil {
 			result.Verdict, result.Reason = verdict.NotJudged, err.Error()
 		}
