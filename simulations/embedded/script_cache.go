@@ -3,9 +3,7 @@ package embedded
 import (
 	"bufio"
 	"bytes"
-	"crypto/sha1"
 	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"io"
 	"reflect"
@@ -75,8 +73,7 @@ func (s *Server) handleScript(peer *server.Peer, command string, args []string) 
 		if scripts.texts == nil {
 			scripts.texts = map[string]string{}
 		}
-		sha := sha1.Sum([]byte(text))
-		scripts.texts[hex.EncodeToString(sha[:])] = text
+		scripts.texts[analyze(text).sha] = text
 	}
 	return true
 }
@@ -92,17 +89,17 @@ func (s *Server) loadScripts(peer *server.Peer) {
 
 // runScript returns the reply of a script. The effect comes from the cache, or from the interpreter if the
 // situation is new.
-func (s *Server) runScript(peer *server.Peer, script string, args []string) (reply string) {
-	scripts, situation := s.scripts, s.situation(peer, args)
-	scripts.tokens = tokensIn(situation, script)
-	key := sha256.Sum256([]byte(script + "\n" + scripts.tokens.hide(situation) + scripts.tokens.order(script) + timeFor(script, args)))
+func (s *Server) runScript(peer *server.Peer, text string, args []string) (reply string) {
+	script, scripts, situation := analyze(text), s.scripts, s.situation(peer, args)
+	scripts.tokens = tokensIn(situation, text)
+	key := sha256.Sum256([]byte(script.sha + "\n" + scripts.tokens.hide(situation) + scripts.tokens.order(script) + timeFor(script, args)))
 	if effect, ok := scriptCache.Load(key); ok {
 		return s.applyEffect(effect.(scriptEffect))
 	}
 	scripts.effect = new(scriptEffect)
 	defer func() { scripts.effect = nil }()
-	scripts.deterministic = !looksAtLetters(script) && !strings.Contains(situation, `\`) && s.PubSubNumPat() == 0
-	reply = s.dispatch(peer, slices.Concat([]string{"EVAL", script}, args)...)
+	scripts.deterministic = !script.looksAtLetters && !strings.Contains(situation, `\`) && s.PubSubNumPat() == 0
+	reply = s.dispatch(peer, slices.Concat([]string{"EVAL", text}, args)...)
 	if scripts.deterministic && !isError(reply) && s.Lacks() == "" {
 		scripts.effect.reply = scripts.tokens.hide(reply)
 		scriptCache.Store(key, *scripts.effect)
@@ -127,8 +124,8 @@ func (s *Server) situation(peer *server.Peer, args []string) string {
 }
 
 // timeFor returns the time, if the script may ask for it, and else "".
-func timeFor(script string, args []string) string {
-	if !strings.Contains(strings.ToUpper(script+strings.Join(args, " ")), "TIME") {
+func timeFor(script *script, args []string) string {
+	if !script.mentionsTime && !slices.ContainsFunc(args, mentionsTime) {
 		return ""
 	}
 	return fmt.Sprint(" ", bubble.Timestamp(time.Now()))

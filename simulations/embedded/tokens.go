@@ -2,7 +2,6 @@ package embedded
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -34,8 +33,8 @@ func (t tokens) show(text string) string {
 }
 
 // order returns the alphabetical order of the tokens, if the script may depend on it: a set sorts its members.
-func (t tokens) order(script string) string {
-	if !usesSets.MatchString(script) {
+func (t tokens) order(script *script) string {
+	if !script.usesSets {
 		return ""
 	}
 	sorted, order := slices.Sorted(slices.Values(t)), make([]int, len(t))
@@ -43,19 +42,4 @@ func (t tokens) order(script string) string {
 		order[i] = slices.Index(t, token)
 	}
 	return fmt.Sprint(order)
-}
-
-// usesSets finds the commands of sets and sorted sets.
-var usesSets = regexp.MustCompile(`(?i)['"](z|smembers)`)
-
-var (
-	// readsLetters finds what a script needs to read parts of a string, to build one, or to be random.
-	readsLetters = regexp.MustCompile(`random|string|concat|json|msgpack|struct|sha1|bit|os\.|\\|\.\.|:\s*\w+\s*\(`)
-	// joinsWithColon finds the one way to build a string that is safe: it makes no new token.
-	joinsWithColon = regexp.MustCompile(`\.\.\s*(':'|":")\s*\.\.`)
-)
-
-// looksAtLetters reports whether the effects of a script can depend on the letters of a token.
-func looksAtLetters(script string) bool {
-	return readsLetters.MatchString(joinsWithColon.ReplaceAllString(script, ""))
 }

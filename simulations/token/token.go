@@ -40,8 +40,11 @@ func InText(text, script string) []string {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_+/=-", r)
 	}
 	words := slices.DeleteFunc(strings.FieldsFunc(text, separator), func(word string) bool {
+		if len(word) < MinLength {
+			return true
+		}
 		_, err := strconv.ParseFloat(word, 64)
-		return len(word) < MinLength || err == nil || strings.Contains(script, word)
+		return err == nil || strings.Contains(script, word)
 	})
 	slices.Sort(words)
 	words = slices.Compact(words)

@@ -4,6 +4,7 @@ import (
 	"crypto/sha1"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -78,15 +79,30 @@ func (w *World) historyOf(a *Actor) string {
 	if w.Counts {
 		history = a.historyByServer()
 	}
-	for _, o := range history {
-		fmt.Fprintln(&text, o.at-now, o.node, o.what)
-	}
+	writeObservations(&text, history, now)
 	for _, step := range w.pendingSteps() {
 		if step.actor == a {
 			fmt.Fprintln(&text, step.point, step.firstArg, step.token.server, step.since-now)
 		}
 	}
 	return text.String()
+}
+
+// writeObservations writes a line for each observation. It avoids package fmt: a process that polls has hundreds of
+// observations, and they are written after every step.
+func writeObservations(text *strings.Builder, history []observation, now time.Duration) {
+	var age [20]byte
+	size := 0
+	for _, o := range history {
+		size += len(age) + len(o.node) + len(o.what)
+	}
+	text.Grow(size)
+	for _, o := range history {
+		text.Write(strconv.AppendInt(age[:0], int64(now-o.at), 10))
+		for _, part := range [...]string{" ", o.node, " ", o.what, "\n"} {
+			text.WriteString(part)
+		}
+	}
 }
 
 // historyByServer is the history of a process whose lock only counts the answers of its servers (see
