@@ -48,6 +48,7 @@ const gameFragment = (game, path) => `#play=${game.lock}&moves=${path.map(move =
 function showGame(played) {
   if (!games.length) return;
   byID('game').hidden = !played;
+  document.body.classList.toggle('playing', Boolean(played));
   if (!played) return;
   const { game, path, state } = played;
   byID('game-lock').value = game.lock;

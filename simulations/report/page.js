@@ -13,7 +13,7 @@ function render() {
   byID('error').textContent = error && `This address is not valid: ${error}.`;
   byID('controls').hidden = shown.length === 0;
   for (const run of runs) {
-    run.element.hidden = !shown.includes(run);
+    run.element.toggleAttribute('hidden', !shown.includes(run));
     run.element.style.order = shown.indexOf(run);
   }
   byID('runs').className = `runs ${shown.length > 1 ? 'beside' : 'single'}`;
