@@ -122,10 +122,10 @@ func explore[L locks.Locker](t *testing.T, name string, lock func(redis.Universa
 // explore runs the test of the temporary module. The compiler does not optimize the mutants, because that
 // would take most of the time.
 func explore(t *testing.T, module string) map[string]finding {
-	goTest := exec.CommandContext(t.Context(), "go", "test", "-count=1", "-vet=off",
+	goTest := exec.CommandContext(t.Context(), "go", "test", "-count=1", "-vet=off", "-mod=mod",
 		"-gcflags=mutants/...=-N -l -dwarf=false")
 	goTest.Dir = module
-	goTest.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off")
+	goTest.Env = append(os.Environ(), "GOWORK=off")
 	output, err := goTest.CombinedOutput()
 	require.NoError(t, err, "the mutants did not run; where one does not compile, this says why:\n%s", output)
 

@@ -86,7 +86,7 @@ TESTS`)
 		return err
 	}
 	// Without optimization, because the compiler takes longer than anything else here.
-	_, err := env.goCommand(ctx, "test", "-c", "-vet=off", "-gcflags="+programPath+"/...=-N -l", "-ldflags=-w", "-o", path, programPath)
+	_, err := env.goCommand(ctx, "test", "-c", "-vet=off", "-gcflags="+programPath+"/...=-N -l -dwarf=false", "-ldflags=-w", "-o", path, programPath)
 	return err
 }
 
