@@ -13,6 +13,9 @@ import (
 
 // The page about a lock opens with its violation, and shows the lines that cause it.
 func TestReportLock(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	page := func(folder string) report.Page {
 		lab := newLab(t)
 		lock, err := parseLock(folder, "2", "1", "0", "")

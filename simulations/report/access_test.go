@@ -35,9 +35,6 @@ func axeScript(t *testing.T) string {
 // axe-core finds no problem, with light and dark colours, on narrow and wide screens. No page is wider than
 // the screen.
 func TestAccessibility(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	c, file, _ := startLab(t)
 	code := axeScript(t)
 	const gcPause = "race=gc-pause&lock=stage2_owner_token"
@@ -49,7 +46,7 @@ func TestAccessibility(t *testing.T) {
 			for _, width := range []int{360, 1280} {
 				c.setScreen(width, scheme)
 				require.LessOrEqual(t, run[int](c, `document.documentElement.scrollWidth`), width, address)
-				violations := run[[]string](c, `axe.run().then(result => result.violations.flatMap(rule => rule.nodes.map(node => rule.id + ': ' + node.html)))`)
+				violations := run[[]string](c, `axe.run({ resultTypes: ['violations'] }).then(result => result.violations.flatMap(rule => rule.nodes.map(node => rule.id + ': ' + node.html)))`)
 				require.Empty(t, violations, "%s, %s, %d", address, scheme, width)
 			}
 		}

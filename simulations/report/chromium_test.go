@@ -36,9 +36,16 @@ type message struct {
 
 type object map[string]any
 
-// startChromium skips the test if chromium is not installed. With REQUIRE_CHROMIUM the test fails.
+// startChromium skips the test with -short, or if chromium is not installed. With REQUIRE_CHROMIUM, a missing
+// browser fails the test.
 func startChromium(t *testing.T) *chromium {
-	program, err := exec.LookPath("chromium")
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	program, err := exec.LookPath("chromium-headless-shell") // the same engine without a user interface, which is faster
+	if err != nil {
+		program, err = exec.LookPath("chromium")
+	}
 	if err != nil {
 		if os.Getenv("REQUIRE_CHROMIUM") != "" {
 			t.Fatal("REQUIRE_CHROMIUM is set, and there is no chromium")
@@ -50,6 +57,7 @@ func startChromium(t *testing.T) *chromium {
 	output, browserOutput, err := os.Pipe()
 	require.NoError(t, err)
 	browser := exec.Command(program, "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--hide-scrollbars",
+		"--disable-background-networking", "--disable-component-update", "--disable-sync",
 		"--disable-ipc-flooding-protection", // a test presses keys faster than a user
 		"--remote-debugging-pipe", "--user-data-dir="+t.TempDir())
 	browser.ExtraFiles = []*os.File{browserInput, browserOutput} // files 3 and 4, as --remote-debugging-pipe expects

@@ -36,9 +36,6 @@ const clickAndRead = `new Promise(resolve => {
 
 // The shortest solution wins on every lock, and make replay repeats it.
 func TestGameIsWonOnEveryLock(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	c, file, page := startLab(t)
 	require.Len(t, page.Games, len(simulations.Stages()))
 	for i, stage := range simulations.Stages() {

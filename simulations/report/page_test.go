@@ -22,6 +22,9 @@ import (
 var cachedPage report.Page
 
 func completePage(t *testing.T) report.Page {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	if cachedPage.Tables == nil {
 		cachedPage = report.Lab(t)
 	}
@@ -77,9 +80,6 @@ const readView = `(() => {
 
 // Every run opens at its end, and can be stepped from the beginning. The owner is that of the trace.
 func TestEveryRunStepsToItsEnd(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	c, file, page := startLab(t)
 	c.open(file, "")
 	for _, r := range page.Runs() {
@@ -119,14 +119,12 @@ func TestEveryRunStepsToItsEnd(t *testing.T) {
 
 // The page at a step does not depend on the keys that led to it, or on a reload.
 func TestAStepLooksTheSameOnEveryPath(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	c, file, page := startLab(t)
 	runs := page.Runs()
 	random := rand.New(rand.NewPCG(1, 2))
-	const readElements = `[...document.querySelectorAll('#controls, #controls *, .run:not([hidden]), .run:not([hidden]) *')].map(element =>
-		element.tagName + [...element.attributes].filter(({ value }) => value).map(({ name, value }) => name + value).sort() + (element.childElementCount ? '' : element.textContent)).join('\n')`
+	const readElements = `[...document.querySelectorAll('#controls, .run:not([hidden])')].flatMap(part => [part, ...part.querySelectorAll('*')]).map(element =>
+		element.tagName + element.getAttributeNames().sort().map(name => element.getAttribute(name) && name + element.getAttribute(name)).filter(Boolean) +
+		(element.childElementCount ? '' : element.textContent)).join('\n')`
 	pages, compared := map[string]string{}, 0
 	c.open(file, "")
 	for range 25 {
@@ -170,9 +168,6 @@ func TestDivergenceIsMarked(t *testing.T) {
 
 // In a picture, no text overlaps another one or the border.
 func TestTextsInPicturesAreReadable(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
 	c, file, _ := startLab(t)
 	c.open(file, "")
 	unreadable := run[[]string](c, `(() => {

@@ -51,6 +51,9 @@ func TestProgramIsJudgedLikeGo(t *testing.T) {
 
 // Each run begins with an empty server, but the program is older, and does not load its script again.
 func TestProgramLoadsItsScriptOnce(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	for _, behaviour := range []string{"loads its script once", "loads its script at the first release"} {
 		lock := programWith(t, behaviour)
 		lock.Bounds = explorer.Bounds{}
@@ -189,6 +192,9 @@ func TestProgramThatCannotBeJudged(t *testing.T) {
 			t.Parallel()
 			if testing.Short() && (behaviour == "hang" || behaviour == "waits in try") {
 				t.Skip("slow")
+			}
+			if behaviour == "subscribes in vain" {
+				realredis.Start(t) // skips the test if it is not installed
 			}
 			lock := programWith(t, behaviour)
 			judged, err := lock.Run(t.Context(), root, nil)

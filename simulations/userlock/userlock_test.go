@@ -185,6 +185,9 @@ func TestFencingCounterIsNoLeftover(t *testing.T) {
 // The lock deletes the key of others, and a goroutine that it starts panics if Unlock fails twice. The explorer finds
 // the second problem only when it no longer looks for the first.
 func TestCrashAfterAViolation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	dir := writeFolder(t, map[string]string{"lock.go": `package lock
 
 import (
