@@ -14,6 +14,16 @@ ifneq ($(wildcard $(MODULES)),)
 export GOPROXY := file://$(CURDIR)/$(MODULES),$(shell go env GOPROXY)
 endif
 
+# Compiling takes much less time without debug information, without inlining in the Redis clients, and with fewer
+# garbage collections. The settings are exported, so that the go commands that the lab starts use the same compiled
+# packages. Benchmarks measure the default build.
+FAST_BUILD ?= $(if $(filter bench bench-explore,$(MAKECMDGOALS)),0,1)
+ifeq ($(FAST_BUILD),1)
+USER_GOFLAGS := $(shell GOTOOLCHAIN=local go env GOFLAGS 2> /dev/null)
+export GOFLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/redis/...=-dwarf=false -l' -ldflags=-w $(USER_GOFLAGS)
+export GOGC ?= 400
+endif
+
 # Exercises are left out, because a reader's solution may not compile yet.
 ALL_PACKAGES = $(shell go list -e ./... | grep -v /exercise)
 
@@ -236,12 +246,11 @@ HAS_COMPILER = $(if $(filter 1,$(shell go env CGO_ENABLED)),$(shell command -v $
 CONCURRENT = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/simulations/bubble% \
 	%/simulations %/articles %/clienthook %/embedded %/standin %/world
 
-# With the race detector, go-redis takes longer to compile than any other package. Without optimization it takes half
-# as long, and the tests are no slower.
-RACE_FLAGS = -race '-gcflags=github.com/redis/go-redis/v9=-N -l'
-
 # Some tests are slow: go test -short skips them or does less.
 SLOW = $(addprefix redislocklab/,$(patsubst %/,%,$(sort $(dir $(shell grep -rlF 'testing.Short()' --include='*_test.go' stage* simulations)))))
+
+# These take longest, or wait in real time. They begin first, so that no core is idle at the end.
+SLOWEST = $(addprefix redislocklab/simulations/,userlock explorer report articles lab)
 
 test-redis:
 	@command -v redis-server > /dev/null || echo '$(NO_SERVER)' >&2
@@ -261,21 +270,33 @@ room:
 	@mv $(ROOM)/cache/cache/download $(ROOM)/lab/$(MODULES)
 	@tar -C $(ROOM) -czf .build/lab.tar.gz lab && rm -rf $(ROOM) && ls -sh .build/lab.tar.gz
 
-# .ci/run runs the two parts at the same time: the second one mostly waits.
-.PHONY: check-lab check-peers
+# The parts of make check. .ci/run runs several of them at the same time.
+.PHONY: check-lab check-code check-docs check-race check-tests check-peers check-peers-code check-peers-tests
 check: check-lab check-peers
+check-lab: check-code check-docs check-race check-tests
+check-peers: check-peers-code check-peers-tests
 
-check-lab: lab
+check-code:
 	@$(info $(CHECK))bad=$$(gofmt -l . 2>/dev/null | grep -v /exercise); if [ -n "$$bad" ]; then echo "gofmt -w these:"; echo "$$bad"; exit 1; fi
 	@echo 'go vet'; go vet $(ALL_PACKAGES)
 	@echo 'staticcheck'; go tool -modfile=.ci/tools.mod staticcheck $(ALL_PACKAGES)
 	go mod tidy -diff
+
+check-docs: lab
 	$(LAB) exercises-check
-	@$(if $(HAS_COMPILER),echo 'go test -race -short'; go test $(RACE_FLAGS) -short -vet=off $(filter $(CONCURRENT),$(PACKAGES)),echo '$(NO_COMPILER)')
-	@echo 'go test'; go test -vet=off -timeout 20m $(filter $(SLOW),$(PACKAGES))
-	@echo 'go test -short'; go test -short -vet=off $(filter-out $(SLOW),$(PACKAGES))
 	$(LAB) docs-check
 
-check-peers:
-	@echo 'simulations/peers'
-	@cd simulations/peers && go vet ./... && $$(cd ../.. && go tool -n -modfile=.ci/tools.mod staticcheck) ./... && go mod tidy -diff && go test -vet=off -count=1 ./...
+check-race:
+	@$(if $(HAS_COMPILER),echo 'go test -race -short'; go test -race -short -vet=off $(filter $(CONCURRENT),$(PACKAGES)),echo '$(NO_COMPILER)')
+
+check-tests:
+	@echo 'go test'; go test -vet=off -timeout 20m $(SLOWEST) $(filter $(SLOW),$(PACKAGES))
+	@echo 'go test -short'; go test -short -vet=off $(filter-out $(SLOW),$(PACKAGES))
+
+check-peers-code:
+	@echo 'go vet and staticcheck in simulations/peers'
+	@cd simulations/peers && go vet ./... && "$$(cd ../.. && go tool -n -modfile=.ci/tools.mod staticcheck)" ./... && go mod tidy -diff
+
+check-peers-tests:
+	@echo 'go test in simulations/peers'
+	@cd simulations/peers && go test -vet=off -count=1 ./...
