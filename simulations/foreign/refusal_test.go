@@ -64,6 +64,9 @@ func editedLock(old, new string) map[string]string {
 
 // A lock that cannot be judged is refused in one sentence, before anything runs.
 func TestRefusals(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	t.Setenv("GOPROXY", "off")
 	const wanted = "the judge needs New(client redis.UniversalClient, name string), whose result has "
 	for name, test := range map[string]struct {

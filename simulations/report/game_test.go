@@ -64,6 +64,10 @@ func TestGameAddresses(t *testing.T) {
 	c.open(file, "play=stage2_owner_token&moves=AAA")
 	moved := run[game](c, clickAndRead, readGame, `document.querySelector('#game-moves button')`)
 	require.Equal(t, "#play=stage2_owner_token&moves=AAAA", moved.Hash)
+	const readVisible = `['#game', '#races', 'footer'].filter(part => document.querySelector(part).checkVisibility())`
+	require.Equal(t, []string{"#game"}, run[[]string](c, readVisible))
+	c.visit("races")
+	require.Equal(t, []string{"#races", "footer"}, run[[]string](c, readVisible))
 	for address, problem := range map[string]string{
 		"play=none":                            "no game with the lock",
 		"play=stage2_owner_token&moves=AAAAAA": "move 5, “A”, is not possible",

@@ -248,6 +248,18 @@ func TestAllRunsAreVisibleWithoutJavaScript(t *testing.T) {
 	}
 }
 
+// The script hides most runs. Until it starts, the browser must not spend time on their layout.
+func TestOtherRunsAreHiddenWhileThePageLoads(t *testing.T) {
+	c, file, page := startLab(t)
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	beforeScript, _, _ := strings.Cut(string(text), "<script>")
+	require.NoError(t, os.WriteFile(file, []byte(beforeScript), 0o644))
+	c.open(file, "")
+	visible := run[int](c, `[...document.querySelectorAll('.run')].filter(run => run.checkVisibility()).length`)
+	require.Equal(t, 2*len(page.Highlights), visible)
+}
+
 func TestAnUnjudgedLockHasAReason(t *testing.T) {
 	run := report.Run{Lock: "new", Report: verdict.Report{Verdict: verdict.NotJudged, Reason: "DELEX is unknown", Trace: trace.Trace{{Actor: "A"}}}}
 	page := report.Page{Orders: []report.Run{run}}

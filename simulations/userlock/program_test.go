@@ -96,6 +96,9 @@ func skipIfSlow(t *testing.T, err error) {
 
 // Some locks cannot be simulated. Without a redis-server, they are not judged.
 func TestProgramNeedsServer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	t.Setenv("REDIS_URL", "")
 	t.Setenv("PATH", t.TempDir())
 	for behaviour, reason := range map[string]string{
