@@ -17,7 +17,10 @@ clear_line() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
 
 # The go command says which modules it downloads. Errors are left to the build, which finds them again.
 stale=$output.packages
-go list -deps -f '{{if .Stale}}{{.ImportPath}}{{end}}' "$package" 2>&1 > "$stale" | {
+{
+	go list -deps -f '{{if .Stale}}{{.ImportPath}}{{end}}' "$package" > "$stale"
+	go list -deps -test "$package" > /dev/null # so that make test works offline afterwards
+} 2>&1 | {
 	modules=0
 	while read -r _ action module; do
 		[ "$action" != downloading ] || { modules=$((modules + 1)); show "$download" "$modules" "$module"; }
