@@ -6,29 +6,39 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 )
 
-// script is a Lua script, and what its effect can depend on.
-type script struct {
+// scriptInfo says what the effect of a Lua script can depend on.
+type scriptInfo struct {
 	sha            string // as in EVALSHA
 	usesSets       bool
 	mentionsTime   bool
 	looksAtLetters bool
 }
 
-var analyzedScripts sync.Map // text -> *script
+var (
+	analyzedScripts sync.Map // text -> *scriptInfo
+	analyses        atomic.Int64
+)
 
-// analyze examines the text of a script. It caches the result, because this takes longer than a cached effect.
-func analyze(text string) *script {
+// maxAnalyzedScripts limits the cache: a lock that writes its token into a script has a new one for each acquisition.
+const maxAnalyzedScripts = 1000
+
+// analyze examines the text of a script. It caches the result, because the regular expressions are slow.
+func analyze(text string) *scriptInfo {
 	if known, ok := analyzedScripts.Load(text); ok {
-		return known.(*script)
+		return known.(*scriptInfo)
 	}
 	sha := sha1.Sum([]byte(text))
-	s := &script{
+	s := &scriptInfo{
 		sha:            hex.EncodeToString(sha[:]),
 		usesSets:       usesSets.MatchString(text),
 		mentionsTime:   mentionsTime(text),
 		looksAtLetters: looksAtLetters(text),
+	}
+	if analyses.Add(1)%maxAnalyzedScripts == 0 {
+		analyzedScripts.Clear()
 	}
 	analyzedScripts.Store(text, s)
 	return s

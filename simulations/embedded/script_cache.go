@@ -124,7 +124,7 @@ func (s *Server) situation(peer *server.Peer, args []string) string {
 }
 
 // timeFor returns the time, if the script may ask for it, and else "".
-func timeFor(script *script, args []string) string {
+func timeFor(script *scriptInfo, args []string) string {
 	if !script.mentionsTime && !slices.ContainsFunc(args, mentionsTime) {
 		return ""
 	}

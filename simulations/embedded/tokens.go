@@ -33,7 +33,7 @@ func (t tokens) show(text string) string {
 }
 
 // order returns the alphabetical order of the tokens, if the script may depend on it: a set sorts its members.
-func (t tokens) order(script *script) string {
+func (t tokens) order(script *scriptInfo) string {
 	if !script.usesSets {
 		return ""
 	}

@@ -77,6 +77,7 @@ func (p *program) command(ctx context.Context, r request) (*exec.Cmd, error) {
 	}
 	child := exec.CommandContext(ctx, p.Path, "-test.run="+TestPattern(p.Test), "-test.timeout=0")
 	child.Env = append(os.Environ(), requestVariable+"="+string(text))
+	child.Env = append(child.Env, "GOGC=100") // a lock that leaks memory is noticed only after a garbage collection
 	if r.Test == "" {
 		child.Dir = p.temp // files that the lock writes are removed with it
 	}
