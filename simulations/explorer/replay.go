@@ -50,8 +50,8 @@ func ReplayPosition(t *testing.T, subject locks.Subject, bounds Bounds, schedule
 // Replayer replays many schedules of one lock. It runs the preflight checks only once, because they take longer than a
 // replay. It is not safe for concurrent use.
 type Replayer struct {
-	subject locks.Subject
-	lock    *preflight.Result // nil before the first replay
+	subject   locks.Subject
+	preflight *preflight.Result // nil before the first replay
 }
 
 // NewReplayer returns a Replayer. It does not run the lock yet.
@@ -65,7 +65,8 @@ func (r *Replayer) report(t *testing.T, bounds Bounds, schedule string) (verdict
 	return at.Report, err
 }
 
-// Position is like ReplayPosition.
+// Position executes a schedule within the bounds, and returns where it ends. It returns an error if the schedule is
+// malformed, or if a step is not enabled.
 func (r *Replayer) Position(t *testing.T, bounds Bounds, schedule string) (at Position, err error) {
 	t.Helper()
 	steps, retry := strings.CutSuffix(schedule, retrySuffix)
@@ -74,10 +75,10 @@ func (r *Replayer) Position(t *testing.T, bounds Bounds, schedule string) (at Po
 	}
 	bounds.Actors = cmp.Or(bounds.Actors, ActorsIn(steps))
 	bounds = bounds.withDefaults(t, r.subject)
-	if r.lock == nil {
-		r.lock = new(preflight.Check(t, r.subject))
+	if r.preflight == nil {
+		r.preflight = new(preflight.Check(t, r.subject))
 	}
-	lock := *r.lock
+	lock := *r.preflight
 	if lock.Said != nil {
 		return Position{Report: *lock.Said}, nil
 	}
