@@ -21,6 +21,7 @@ func axeScript(t *testing.T) string {
 		fetch := exec.Command("npm", "pack", "--silent", "axe-core@"+axeVersion)
 		fetch.Dir = folder
 		if output, err := fetch.CombinedOutput(); err != nil {
+			require.Empty(t, os.Getenv("REQUIRE_CHROMIUM"), "npm cannot download axe-core: %v\n%s", err, output)
 			t.Skipf("not checked with axe-core, which npm cannot download: %v\n%s", err, output)
 		}
 		unpack := exec.Command("tar", "-xzf", "axe-core-"+axeVersion+".tgz", "package/axe.min.js")
