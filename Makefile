@@ -18,7 +18,7 @@ endif
 # garbage collections. The settings are exported, so that the go commands that the lab starts use the same compiled
 # packages. Benchmarks measure the default build.
 FAST_BUILD ?= $(if $(filter bench bench-explore,$(MAKECMDGOALS)),0,1)
-ifeq ($(FAST_BUILD),1)
+ifneq ($(FAST_BUILD),0)
 USER_GOFLAGS := $(shell GOTOOLCHAIN=local go env GOFLAGS 2> /dev/null)
 export GOFLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/redis/...=-dwarf=false -l' -ldflags=-w $(USER_GOFLAGS)
 export GOGC ?= 400
@@ -290,7 +290,7 @@ check-race:
 	@$(if $(HAS_COMPILER),echo 'go test -race -short'; go test -race -short -vet=off $(filter $(CONCURRENT),$(PACKAGES)),echo '$(NO_COMPILER)')
 
 check-tests:
-	@echo 'go test'; go test -vet=off -timeout 20m $(SLOWEST) $(filter $(SLOW),$(PACKAGES))
+	@echo 'go test'; go test -vet=off -timeout 20m $(filter $(PACKAGES),$(SLOWEST)) $(filter $(SLOW),$(PACKAGES))
 	@echo 'go test -short'; go test -short -vet=off $(filter-out $(SLOW),$(PACKAGES))
 
 check-peers-code:
