@@ -75,7 +75,13 @@ func (c Command) Arguments(given []string) ([]string, error) {
 		values[i], isSet[i] = value, true
 	}
 	if len(given) < c.Required {
-		return nil, fmt.Errorf("%s needs more arguments: %s", c.Name, c.arguments())
+		var missing []string
+		for i := range c.Required {
+			if !isSet[i] {
+				missing = append(missing, c.argument(i))
+			}
+		}
+		return nil, fmt.Errorf("%s needs more arguments: %s", c.Name, strings.Join(missing, ", "))
 	}
 	return values, nil
 }

@@ -84,7 +84,7 @@ func TestArgumentsByPlaceOrName(t *testing.T) {
 		require.Equal(t, want, values, given)
 	}
 	for given, want := range map[string]string{
-		"":                "judge needs more arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS",
+		"":                "judge needs more arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP",
 		"lock COLOUR=red": "judge has no argument COLOUR; its arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS",
 		"1 2 3 4 5 6 7 8": "judge has at most 7 arguments",
 		"lock LOCK=other": "LOCK",
@@ -92,5 +92,12 @@ func TestArgumentsByPlaceOrName(t *testing.T) {
 	} {
 		_, err := judge.Arguments(strings.Fields(given))
 		require.ErrorContains(t, err, want, given)
+	}
+}
+
+func TestOnlyRequiredArgumentsAreMissing(t *testing.T) {
+	for line, missing := range map[string]string{"explore": "STAGE", "replay 2": "SCHEDULE", "replay SCHEDULE=A": "STAGE"} {
+		_, _, err := Parse(strings.Fields(line))
+		require.Regexp(t, "needs more arguments: "+missing+"$", err, line)
 	}
 }

@@ -62,6 +62,7 @@ var _ = translate.Add(translate.Table{
 	"No promise broke in %d runs. This is no proof. The table shows how likely it was, at least, to find a mistake of each depth (simulations/docs/explorer.md):": "运行了 $1 次，没有违反保证，但这不是证明。下表是发现各个深度的错误的最低概率（见 simulations/docs/explorer.md）：",
 	onServer: "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换和穷举仍是模拟的。",
 	"The answer is short. The lock of the stage does more: %s": "答案很短，第 5 阶段的锁功能更多：$1",
+	slowBuild:                  "Go 正在编译这把锁和它依赖的模块，第一次需要一两分钟。",
 	"go build":                 "正在编译这把锁",
 	"the contract":             "基本规则",
 	"the rest of the contract": "其余的基本规则",

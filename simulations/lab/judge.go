@@ -69,7 +69,12 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	lock.Dir = l.Dir
+	notice := l.explainSlowBuild()
+	defer notice.Stop()
 	judged, err := lock.Run(ctx, l.Root, func(f userlock.Finding) {
+		if f.Step != userlock.BuildStep || lock.Program != "" {
+			notice.Stop()
+		}
 		if f.Bounds != nil {
 			l.showProgress("every interleaving: %s …", plural(f.Schedules, "schedule"))
 		} else {

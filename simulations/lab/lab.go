@@ -35,6 +35,7 @@ type Lab struct {
 	Out  io.Writer
 
 	Progress io.Writer // shows the progress: a terminal, or nil
+	Notices  io.Writer // explains long waits, also without a terminal; may be nil
 	Language string    // of the output: "zh", or "" for English
 
 	Hangs func(sentence string) // ends the program if a command that takes seconds does not end; nil: there is no time limit

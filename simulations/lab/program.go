@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -21,7 +22,7 @@ import (
 // because the controlled clock of testing/synctest needs a *testing.T.
 func Main(args []string) {
 	userlock.Main()
-	if len(args) > 0 && strings.HasPrefix(args[0], "-") {
+	if len(args) > 0 && strings.HasPrefix(args[0], "-") || slices.Contains(args, "--help") || slices.Contains(args, "-h") {
 		args = []string{"help"}
 	}
 	os.Args = []string{os.Args[0], "-test.run=.", "-test.timeout=0"}
@@ -45,7 +46,7 @@ func runCommand(t *testing.T, args []string, out *os.File) int {
 	commands.CallWith(name)
 	os.Setenv(commands.CallerVariable, name) // for the process that plays the game on a lock
 	working, _ := os.Getwd()                 // without it, folders are relative to the lab's
-	lab := &Lab{T: t, Dir: working, In: os.Stdin, Out: out, Language: os.Getenv("LAB_LANG")}
+	lab := &Lab{T: t, Dir: working, In: os.Stdin, Out: out, Notices: os.Stderr, Language: os.Getenv("LAB_LANG")}
 	lab.Hangs = func(sentence string) {
 		fmt.Fprintln(os.Stderr, "\n"+translate.Text(sentence))
 		os.Exit(1)

@@ -3,6 +3,7 @@ package lab
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/markdown"
@@ -30,6 +31,21 @@ func (l *Lab) showProgress(format string, args ...any) {
 	}
 	l.progressShown = text != ""
 	fmt.Fprint(l.Progress, clearLine+text)
+}
+
+const slowBuild = "Go is compiling the lock and its modules: a minute or two the first time."
+
+// explainSlowBuild prints a notice after some seconds, unless the caller stops the timer.
+func (l *Lab) explainSlowBuild() *time.Timer {
+	text := translate.Text(slowBuild)
+	if l.Progress != nil {
+		text = clearLine + text
+	}
+	return time.AfterFunc(8*time.Second, func() {
+		if l.Notices != nil {
+			fmt.Fprintln(l.Notices, text)
+		}
+	})
 }
 
 // firstColumns returns a text that takes at most so many columns. It ends in "…" if something is missing.

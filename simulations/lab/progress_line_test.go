@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -35,5 +37,18 @@ func TestProgressIsTranslated(t *testing.T) {
 		var terminal bytes.Buffer
 		(&Lab{Progress: &terminal}).showProgress("%s …", text)
 		require.NotContains(t, terminal.String(), text)
+	}
+}
+
+func TestOnlyASlowBuildIsExplained(t *testing.T) {
+	for takes, want := range map[time.Duration]string{3 * time.Second: "", time.Minute: slowBuild + "\n"} {
+		synctest.Test(t, func(t *testing.T) {
+			var pipe bytes.Buffer
+			notice := (&Lab{Notices: &pipe}).explainSlowBuild()
+			time.Sleep(takes)
+			notice.Stop()
+			synctest.Wait()
+			require.Equal(t, want, pipe.String())
+		})
 	}
 }

@@ -60,6 +60,8 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 	}{
 		{empty, "", 0, "usage: locklab COMMAND"},
 		{empty, "--help", 0, "usage: locklab COMMAND"},
+		{empty, "judge --help", 0, "usage: locklab COMMAND"},
+		{empty, "race gc-pause -h", 0, "usage: locklab COMMAND"},
 		{empty, "dance", 1, `there is no command "dance"`},
 		{empty, "race gc-pause 2", 1, "gc-pause on stage2_owner_token: BROKEN"},
 		{shop, "race RACE=gc-pause STAGE=3", 0, "gc-pause on stage3_lua: holds"},

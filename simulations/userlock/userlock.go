@@ -56,6 +56,9 @@ type Checklist struct {
 	LastRules    []string // rules of the contract that are checked at the end instead of at the beginning
 }
 
+// BuildStep is the step that Run reports while it compiles the lock.
+const BuildStep = "go build"
+
 // maxStarts limits how often Run starts a child process, because the lock may end it in every step.
 const maxStarts = 3
 
@@ -66,7 +69,7 @@ func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Jud
 	if progress == nil {
 		progress = func(Finding) {}
 	}
-	progress(Finding{Step: "go build"})
+	progress(Finding{Step: BuildStep})
 	program, err := l.build(ctx, root)
 	if err != nil {
 		return refused(err)
