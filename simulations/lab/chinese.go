@@ -1,6 +1,9 @@
 package lab
 
-import "redislocklab/simulations/translate"
+import (
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/userlock"
+)
 
 // Promises, races and commands keep their names, because readers type them.
 var _ = translate.Add(translate.Table{
@@ -63,7 +66,7 @@ var _ = translate.Add(translate.Table{
 	onServer: "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换和穷举仍是模拟的。",
 	"The answer is short. The lock of the stage does more: %s": "答案很短，第 5 阶段的锁功能更多：$1",
 	slowBuild:                  "Go 正在编译这把锁和它依赖的模块，第一次需要一两分钟。",
-	"go build":                 "正在编译这把锁",
+	userlock.BuildStep:         "正在编译这把锁",
 	"the contract":             "基本规则",
 	"the rest of the contract": "其余的基本规则",
 	"every interleaving: %s":   "所有执行顺序：$1",

@@ -72,7 +72,7 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	notice := l.explainSlowBuild()
 	defer notice.Stop()
 	judged, err := lock.Run(ctx, l.Root, func(f userlock.Finding) {
-		if f.Step != userlock.BuildStep || lock.Program != "" {
+		if f.Step != userlock.BuildStep {
 			notice.Stop()
 		}
 		if f.Bounds != nil {

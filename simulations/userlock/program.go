@@ -29,7 +29,7 @@ func (l Lock) build(ctx context.Context, root string) (p *program, err error) {
 	if p.temp, err = os.MkdirTemp("", "redislocklab"); err != nil {
 		return nil, err
 	}
-	if l.Test != "" || l.Program != "" {
+	if !l.needsBuild() {
 		p.Homes, p.Test = []string{p.lock.Folder}, cmp.Or(l.Test, childTest)
 		p.Path, err = os.Executable()
 		return p, err

@@ -39,6 +39,9 @@ type Lock struct {
 // name returns the folder, the command, or the class in Java.
 func (l Lock) name() string { return cmp.Or(commands.ProgramName(l.Program), l.Folder) }
 
+// needsBuild is false if the running executable can judge the lock.
+func (l Lock) needsBuild() bool { return l.Test == "" && l.Program == "" }
+
 // argument returns how the user names the lock in a command.
 func (l Lock) argument() string {
 	if l.Program != "" {
@@ -69,7 +72,11 @@ func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Jud
 	if progress == nil {
 		progress = func(Finding) {}
 	}
-	progress(Finding{Step: BuildStep})
+	if l.needsBuild() {
+		progress(Finding{Step: BuildStep})
+	} else {
+		progress(Finding{Step: l.name()})
+	}
 	program, err := l.build(ctx, root)
 	if err != nil {
 		return refused(err)

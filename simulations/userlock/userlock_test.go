@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"context"
 	"io/fs"
 	"net"
 	"os"
@@ -262,4 +263,16 @@ func TestChildCollectsGarbageAsUsual(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, child.Environ(), "GOGC=100")
 	require.NotContains(t, child.Environ(), "GOGC=off")
+}
+
+func TestBuildStepIsReportedOnlyForABuild(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel() // the first step is enough
+	for lock, want := range map[*Lock]bool{{Folder: "stage3_lua"}: true, {Program: "./adapter"}: false, {Test: "TestLock"}: false} {
+		var steps []string
+		_, err := lock.Run(ctx, root, func(f Finding) { steps = append(steps, f.Step) })
+		require.ErrorIs(t, err, context.Canceled)
+		require.Len(t, steps, 1)
+		require.Equal(t, want, steps[0] == BuildStep, "%+v", lock)
+	}
 }
