@@ -4,6 +4,7 @@
 .PHONY: help lab
 
 LAB := .build/lab
+COMPILE := simulations/locklab/compile.sh
 
 # The lab prints this before its commands.
 export LAB_PROGRAM := make
@@ -145,11 +146,12 @@ endif
 
 # Go is asked to build the lab's program only if a file has changed, because that alone takes a second.
 lab:
-	@if [ ! -e $(LAB) ]; then echo '$(FIRST_BUILD)' >&2; build='sh simulations/locklab/build.sh $(LAB)'; \
+	@if [ ! -e $(LAB) ]; then echo '$(FIRST_BUILD)' >&2; \
 	elif changed=$$(find go.mod go.sum stage* simulations -type d \( -name exercise -o -name 'exercise_*' \) -prune \
 		-o -cnewer $(LAB) ! -name '*.md' -print) && [ -z "$$changed" ]; then exit 0; \
-	else echo '$(NEXT_BUILD)' >&2; build='go build -o $(LAB) ./simulations/locklab'; fi; \
-	mkdir -p .build && touch .build/started && $$build && touch -r .build/started $(LAB)
+	else echo '$(NEXT_BUILD)' >&2; fi; \
+	mkdir -p .build && touch .build/started && sh $(COMPILE) ./simulations/locklab && \
+	go build -o $(LAB) ./simulations/locklab && touch -r .build/started $(LAB)
 
 # A lock of the user: the folder of a Go package, the command of a program in another language, or a class in Java.
 THEIRS = $${PROGRAM:+PROGRAM=$$PROGRAM}$${JAVA_LOCK:+JAVA_LOCK=$$JAVA_LOCK JAVA_CP=$$JAVA_CP}$$LOCK
@@ -220,25 +222,27 @@ report: lab
 
 bench-explore:
 	@echo '$(MEASURE_EXPLORER)' >&2
-	@go test -run '^$$' -bench 'Explore|Floor' -benchtime 1x ./simulations/explorer
+	@sh $(COMPILE) -test ./simulations/explorer
+	@go test -vet=off -run '^$$' -bench 'Explore|Floor' -benchtime 1x ./simulations/explorer
 
 # The comparison with other libraries is a module of its own.
 peers:
 	@command -v redis-server > /dev/null || echo '$(NO_SERVER_COLUMN)' >&2
 	@echo '$(BUILD_PEERS)' >&2
-	@cd simulations/peers && go test -c -o ../../.build/peers . && \
+	@cd simulations/peers && sh ../../$(COMPILE) -test . && go test -c -vet=off -o ../../.build/peers . && \
 		../../.build/peers -test.run '^TestShow$$' -show "$${RACE:-all}" $(if $(SAVE),-save)
 
 bench:
 	@command -v redis-server > /dev/null || { echo '$(NO_SERVER)' >&2; exit 1; }
 	@echo '$(MEASURE)' >&2
-	@cd simulations/peers && go test -c -o ../../.build/bench ./bench && \
+	@cd simulations/peers && sh ../../$(COMPILE) -test ./bench && go test -c -vet=off -o ../../.build/bench ./bench && \
 		../../.build/bench -test.run '^TestMeasure$$' -test.timeout 60m -measure $(if $(SAVE),-save)
 	$(if $(SAVE),@$(MAKE) --no-print-directory docs)
 
 # make check runs all tests, go vet and the race detector.
 test:
-	@$(info $(TEST))go test -short -vet=off $(PACKAGES)
+	@$(info $(TEST))sh $(COMPILE) -test $(PACKAGES)
+	@go test -short -vet=off $(PACKAGES)
 
 # The race detector needs a C compiler, and runs for the packages in which goroutines meet. The tests of beyond run the
 # explorer with it.
@@ -255,11 +259,13 @@ SLOWEST = $(addprefix redislocklab/simulations/,userlock explorer report article
 test-redis:
 	@command -v redis-server > /dev/null || echo '$(NO_SERVER)' >&2
 	@echo '$(TEST_REDIS)' >&2
-	@go test -count=1 -parallel 6 -timeout 20m ./simulations/realredis
+	@sh $(COMPILE) -test ./simulations/realredis
+	@go test -vet=off -count=1 -parallel 6 -timeout 20m ./simulations/realredis
 
 soak:
 	@echo '$(SOAK)' >&2
-	@go test -count=1 -v -timeout 10m -run '^TestSoak$$' ./simulations/realredis -args -soak 60s
+	@sh $(COMPILE) -test ./simulations/realredis
+	@go test -vet=off -count=1 -v -timeout 10m -run '^TestSoak$$' ./simulations/realredis -args -soak 60s
 
 # The archive has the last commit and the modules that it needs.
 ROOM = .build/room

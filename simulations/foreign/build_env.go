@@ -3,17 +3,13 @@ package foreign
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"go/version"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"strings"
-	"time"
 
 	"redislocklab/simulations/sourcecode"
 )
@@ -143,70 +139,3 @@ func (env *buildEnv) actualPath(path string) string {
 	}
 	return path
 }
-
-// goCommand runs the go command in the lock's folder and returns its output. If the command fails, the error
-// is a *Refusal.
-func (env *buildEnv) goCommand(ctx context.Context, args ...string) ([]byte, error) {
-	if args[0] != "mod" {
-		overlay, err := env.writeOverlay()
-		if err != nil {
-			return nil, err
-		}
-		flags := append([]string{"-overlay=" + overlay}, env.flags...)
-		args = append(args[:1:1], append(flags, args[1:]...)...)
-	}
-	command := exec.CommandContext(ctx, "go", args...)
-	command.Dir = env.Folder
-	command.Env = append(os.Environ(), "GOWORK=off")
-	if version.IsValid(runtime.Version()) { // do not download a newer one
-		command.Env = append(command.Env, "GOTOOLCHAIN="+runtime.Version())
-	}
-	command.Cancel = func() error { // an interrupted go command removes its temporary files
-		if command.Process.Signal(os.Interrupt) != nil {
-			return command.Process.Kill()
-		}
-		return nil
-	}
-	command.WaitDelay = 5 * time.Second
-	var stderr bytes.Buffer
-	command.Stderr = &stderr
-	output, err := command.Output()
-	if ctx.Err() != nil {
-		return nil, ctx.Err()
-	} else if exit := new(exec.ExitError); errors.As(err, &exit) {
-		return nil, env.compilerRefusal(stderr.String() + string(output))
-	}
-	return output, err
-}
-
-// writeOverlay writes the file for the option -overlay and returns its path.
-func (env *buildEnv) writeOverlay() (string, error) {
-	text, err := json.Marshal(map[string]any{"Replace": env.overlay})
-	if err != nil {
-		return "", err
-	}
-	path := filepath.Join(env.temp, "overlay.json")
-	return path, os.WriteFile(path, text, 0o600)
-}
-
-// compilerRefusal makes a Refusal of the output of the go command. Its first line is the sentence, and its
-// paths are relative to the lab's folder.
-func (env *buildEnv) compilerRefusal(output string) error {
-	output = goCommandLine.ReplaceAllString(output, "")
-	output = strings.TrimSpace(filePath.ReplaceAllStringFunc(output, func(path string) string {
-		if !filepath.IsAbs(path) {
-			path = filepath.Join(env.Folder, path)
-		}
-		if path == filepath.Join(env.temp, "go.mod") {
-			path = env.module
-		}
-		return env.Relative(path)
-	}))
-	first, _, _ := strings.Cut(output, "\n")
-	return &Refusal{Sentence: first, Compiler: output}
-}
-
-var (
-	goCommandLine = regexp.MustCompile(`(?m)^(# |FAIL\b|go: (downloading|finding|errors parsing) ).*\n?`) // not from the compiler
-	filePath      = regexp.MustCompile(`(?m)^\S+\.(go|mod)\b`)
-)

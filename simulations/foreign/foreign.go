@@ -1,7 +1,7 @@
 // Package foreign builds a lock in any folder together with the judge. It rebuilds the lock's package for
 // each simulated process, because processes share no variables. Start with Lock.Build in this file.
 //
-//   - build_env.go runs the go command in the lock's folder, with files that only that command sees.
+//   - build_env.go prepares files that only the go command sees; go_command.go runs it, and progress.go follows it.
 //   - packages.go finds and type-checks the packages of the lock, and refuses those that cannot be judged.
 //   - other_client.go refuses locks for other Redis clients.
 //   - entrypoint.go finds the function New or Subject.

@@ -61,7 +61,7 @@ func (p *part) testName() string { return fmt.Sprint("TestJudge", p.number) }
 // link builds one program for these locks, which must be in the same module.
 func link(ctx context.Context, path string, parts []*part) error {
 	env := parts[0].buildEnv
-	imports, tests := "", ""
+	imports, tests, list := "", "", ""
 	for _, p := range parts {
 		for file, replacement := range p.overlay {
 			if strings.HasPrefix(file, env.judged+string(filepath.Separator)) {
@@ -70,9 +70,11 @@ func link(ctx context.Context, path string, parts []*part) error {
 		}
 		moreImports, test := p.source()
 		imports, tests = imports+moreImports, tests+test
+		list += fmt.Sprintf("{Name: %q, F: %[1]s}, ", p.testName())
 	}
-	source := strings.NewReplacer("IMPORTS", imports, "TESTS", tests).Replace(`package judged
+	source := strings.NewReplacer("IMPORTS", imports, "TESTS", tests, "LIST", list).Replace(`package main
 
+import "regexp"
 import "testing"
 import "github.com/redis/go-redis/v9"
 import "redislocklab/simulations/contract"
@@ -81,12 +83,14 @@ import "redislocklab/simulations/userlock"
 IMPORTS
 var _ redis.UniversalClient
 var _ locks.Subject
+
+func main() { testing.Main(regexp.MatchString, []testing.InternalTest{LIST}, nil, nil) }
 TESTS`)
-	if err := env.write(filepath.Join(env.judged, "judged_test.go"), []byte(source)); err != nil {
+	if err := env.write(filepath.Join(env.judged, "main.go"), []byte(source)); err != nil {
 		return err
 	}
 	// Without optimization, because the compiler takes longer than anything else here.
-	_, err := env.goCommand(ctx, "test", "-c", "-vet=off", "-gcflags="+programPath+"/...=-N -l -dwarf=false", "-ldflags=-w", "-o", path, programPath)
+	_, err := env.goCommand(ctx, "build", "-gcflags="+programPath+"/...=-N -l -dwarf=false", "-ldflags=-w", "-o="+path, programPath)
 	return err
 }
 

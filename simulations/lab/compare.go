@@ -80,7 +80,7 @@ const asGood = "\nYour lock is as good as the answer: no race shows a difference
 func (l *Lab) compareQuality(e workshop.Exercise, files userlock.Files) (string, error) {
 	ctx, stop := interruptible()
 	defer stop()
-	judged, err := e.Run(ctx, l.Root, workshop.Request{Files: files})
+	judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{Files: files})
 	if err != nil || !judged.Done() {
 		return fmt.Sprintf("\nYour lock does not pass the exercise yet: `%s` shows why.\n", exerciseCommand(e)), err
 	}

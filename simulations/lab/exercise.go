@@ -35,7 +35,7 @@ func (l *Lab) exercise(args []string) error {
 	}
 	ctx, stop := interruptible()
 	defer stop()
-	judged, err := e.Run(ctx, l.Root, request)
+	judged, err := e.Run(l.showingBuilds(ctx), l.Root, request)
 	if ctx.Err() != nil {
 		return interrupted
 	} else if err != nil {
@@ -75,7 +75,7 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 			continue
 		}
 		judgedFiles = files
-		judged, err := e.Run(ctx, l.Root, workshop.Request{})
+		judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{})
 		if ctx.Err() != nil {
 			break
 		} else if err != nil {

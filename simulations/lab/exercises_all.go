@@ -17,7 +17,7 @@ func (l *Lab) buildExercises(ctx context.Context, files func(workshop.Exercise) 
 			locks = append(locks, e.Lock(workshop.Request{Files: files}))
 		}
 	}
-	together, _ := userlock.BuildTogether(ctx, l.Root, locks)
+	together, _ := userlock.BuildTogether(l.showingBuilds(ctx), l.Root, locks)
 	return together
 }
 

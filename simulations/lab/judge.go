@@ -69,12 +69,7 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	lock.Dir = l.Dir
-	notice := l.explainSlowBuild()
-	defer notice.Stop()
-	judged, err := lock.Run(ctx, l.Root, func(f userlock.Finding) {
-		if f.Step != userlock.BuildStep {
-			notice.Stop()
-		}
+	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, func(f userlock.Finding) {
 		if f.Bounds != nil {
 			l.showProgress("every interleaving: %s …", plural(f.Schedules, "schedule"))
 		} else {

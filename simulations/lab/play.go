@@ -69,7 +69,7 @@ func (l *Lab) playLock(args []string) error {
 	lock.Dir = l.Dir
 	ctx, stop := interruptible()
 	defer stop()
-	end, judged, err := lock.Play(ctx, l.Root, l.moves(moves), l.colours.Writer(l.Out), l.interactive() && moves == "")
+	end, judged, err := lock.Play(l.showingBuilds(ctx), l.Root, l.moves(moves), l.colours.Writer(l.Out), l.interactive() && moves == "")
 	switch {
 	case ctx.Err() != nil:
 		return interrupted

@@ -1,11 +1,13 @@
 package lab
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"time"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/foreign"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/translate"
 )
@@ -33,19 +35,36 @@ func (l *Lab) showProgress(format string, args ...any) {
 	fmt.Fprint(l.Progress, clearLine+text)
 }
 
-const slowBuild = "Go is compiling the lock and its modules: a minute or two the first time."
+const (
+	downloading = "Downloading module %d: %s"
+	compiling   = "Compiling package %d of %d"
 
-// explainSlowBuild prints a notice after some seconds, unless the caller stops the timer.
-func (l *Lab) explainSlowBuild() *time.Timer {
-	text := translate.Text(slowBuild)
-	if l.Progress != nil {
-		text = clearLine + text
-	}
-	return time.AfterFunc(8*time.Second, func() {
-		if l.Notices != nil {
-			fmt.Fprintln(l.Notices, text)
+	noticeInterval = 8 * time.Second
+)
+
+// showingBuilds returns a context in which a slow build shows how much is done. It is for one build at a time.
+func (l *Lab) showingBuilds(ctx context.Context) context.Context {
+	return foreign.WithProgress(ctx, l.buildReporter())
+}
+
+// buildReporter returns a function that updates the progress line. Without a terminal, it prints a notice now and then.
+func (l *Lab) buildReporter() func(foreign.Progress) {
+	last := time.Now()
+	return func(p foreign.Progress) {
+		text := fmt.Sprintf(compiling, p.Number, p.Total)
+		if p.Module != "" {
+			text = fmt.Sprintf(downloading, p.Number, p.Module)
 		}
-	})
+		switch {
+		case p.Number == 0:
+			l.showProgress("")
+		case l.Progress != nil:
+			l.showProgress("%s …", text)
+		case l.Notices != nil && time.Since(last) >= noticeInterval:
+			fmt.Fprintln(l.Notices, translate.Text(text))
+			last = time.Now()
+		}
+	}
 }
 
 // firstColumns returns a text that takes at most so many columns. It ends in "…" if something is missing.

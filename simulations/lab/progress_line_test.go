@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/foreign"
 	"redislocklab/simulations/translate"
 )
 
@@ -33,7 +34,8 @@ func TestProgressIsRemoved(t *testing.T) {
 func TestProgressIsTranslated(t *testing.T) {
 	translate.Use("zh")
 	t.Cleanup(func() { translate.Use("") })
-	for _, text := range []string{"go build", "the contract", "every interleaving: 1 schedule", "every interleaving: 1,234 schedules", "gc-pause on stage3_lua", "rule: unlock twice", "gc-pause on your server", "gc-pause in real time"} {
+	for _, text := range []string{"go build", "Compiling package 1 of 2", "Downloading module 1: example.com/a v1.0.0",
+		"the contract", "every interleaving: 1 schedule", "every interleaving: 1,234 schedules", "gc-pause on stage3_lua", "rule: unlock twice", "gc-pause on your server", "gc-pause in real time"} {
 		var terminal bytes.Buffer
 		(&Lab{Progress: &terminal}).showProgress("%s …", text)
 		require.NotContains(t, terminal.String(), text)
@@ -41,14 +43,24 @@ func TestProgressIsTranslated(t *testing.T) {
 }
 
 func TestOnlyASlowBuildIsExplained(t *testing.T) {
-	for takes, want := range map[time.Duration]string{3 * time.Second: "", time.Minute: slowBuild + "\n"} {
+	for seconds, want := range map[int]string{3: "", 20: "Compiling package 8 of 90\nCompiling package 16 of 90\n"} {
 		synctest.Test(t, func(t *testing.T) {
 			var pipe bytes.Buffer
-			notice := (&Lab{Notices: &pipe}).explainSlowBuild()
-			time.Sleep(takes)
-			notice.Stop()
-			synctest.Wait()
+			report := (&Lab{Notices: &pipe}).buildReporter()
+			for i := range seconds {
+				time.Sleep(time.Second)
+				report(foreign.Progress{Number: i + 1, Total: 90})
+			}
+			report(foreign.Progress{})
 			require.Equal(t, want, pipe.String())
 		})
 	}
+}
+
+func TestBuildUsesTheProgressLineOfATerminal(t *testing.T) {
+	var terminal bytes.Buffer
+	report := (&Lab{Progress: &terminal, Notices: &terminal}).buildReporter()
+	report(foreign.Progress{Number: 2, Module: "example.com/a v1.0.0"})
+	report(foreign.Progress{})
+	require.Equal(t, clearLine+"\x1b[?7lDownloading module 2: example.com/a v1.0.0 …\x1b[?7h"+clearLine, terminal.String())
 }

@@ -3,11 +3,13 @@
 package main
 
 import (
+	"crypto/rand"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
 )
@@ -30,6 +32,36 @@ func TestFirstBuildDownloadsAllModules(t *testing.T) {
 	}
 	const dryRun = "-n"
 	run("file://"+strings.TrimSpace(string(downloaded))+"/cache/download", dryRun,
-		"sh", "simulations/locklab/build.sh", filepath.Join(t.TempDir(), "lab"))
+		"sh", "simulations/locklab/compile.sh", "./simulations/locklab")
 	run("off", "", "sh", "-c", "go list -deps -test $(go list -e ./... | grep -v /exercise)")
+}
+
+func TestCompileCountsWhatIsMissing(t *testing.T) {
+	script, err := filepath.Abs("compile.sh")
+	require.NoError(t, err)
+	module := t.TempDir()
+	file := func(text string) *fstest.MapFile {
+		return &fstest.MapFile{Data: []byte(text + " // not cached: " + rand.Text())}
+	}
+	require.NoError(t, os.CopyFS(module, fstest.MapFS{
+		"go.mod":           file("module shop\ngo 1.26.0"),
+		"shop.go":          file(`package shop; import _ "shop/cart"`),
+		"shop_test.go":     file(`package shop; import _ "shop/fake"`),
+		"cart/cart.go":     file("package cart"),
+		"fake/fake.go":     file("package fake"),
+		"broken/broken.go": file("package broken; var _ = missing"),
+	}))
+	for _, step := range []struct{ args, want string }{
+		{".", "Compiling package 1 of 2\n"},
+		{".", ""},
+		{"-test .", "Compiling package 1 of 1\n"},
+		{"./broken", "Compiling package 1 of 1\n"},
+		{"./missing", ""},
+	} {
+		command := exec.Command("sh", append([]string{script}, strings.Fields(step.args)...)...)
+		command.Dir, command.Env = module, append(os.Environ(), "LAB_LANG=", "GOWORK=off")
+		output, err := command.CombinedOutput()
+		require.NoError(t, err, step.args)
+		require.Equal(t, step.want, string(output), step.args)
+	}
 }
