@@ -16,12 +16,13 @@ export GOPROXY := file://$(CURDIR)/$(MODULES),$(shell go env GOPROXY)
 endif
 
 # Compiling takes much less time without debug information, without inlining in the Redis clients, and with fewer
-# garbage collections. The settings are exported, so that the go commands that the lab starts use the same compiled
-# packages. Benchmarks measure the default build.
+# garbage collections. With -trimpath, copies of a package in other folders are not compiled again. The settings are
+# exported, so that the go commands that the lab starts use the same compiled packages. Benchmarks measure the default
+# build.
 FAST_BUILD ?= $(if $(filter bench bench-explore,$(MAKECMDGOALS)),0,1)
 ifneq ($(FAST_BUILD),0)
 USER_GOFLAGS := $(shell GOTOOLCHAIN=local go env GOFLAGS 2> /dev/null)
-export GOFLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/redis/...=-dwarf=false -l' -ldflags=-w $(USER_GOFLAGS)
+export GOFLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/redis/...=-dwarf=false -l' -ldflags=-w -trimpath $(USER_GOFLAGS)
 export GOGC ?= 400
 endif
 

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// program builds the lab's program. run runs it in a folder, and returns its output and its exit status.
-func program(t *testing.T) (run func(folder string, args ...string) (output string, status int)) {
-	path := filepath.Join(t.TempDir(), "locklab.exe")
-	output, err := exec.Command("go", "build", "-o", path, ".").CombinedOutput()
+// program builds the lab's program into a folder. run runs it in a folder, and returns its output and its exit status.
+func program(t *testing.T, folder, flag string) (run func(folder string, args ...string) (output string, status int)) {
+	path := filepath.Join(folder, "locklab.exe")
+	output, err := exec.Command("go", "build", flag, "-o", path, ".").CombinedOutput()
 	require.NoError(t, err, string(output))
 	return func(folder string, args ...string) (string, int) {
 		command := exec.Command(path, args...)
@@ -46,9 +46,10 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	run := program(t)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
+	// As after go install, the program knows its source folder. -trimpath=false would compile every package again.
+	run := program(t, t.TempDir(), "-gcflags=redislocklab/simulations/sourcecode='-trimpath="+root+"=>"+root+"'")
 	empty, shop := t.TempDir(), t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(shop, "go.mod"), []byte("module example.com/shop\n\ngo 1.26.0\n"), 0o644))
 	copyLock(t, "stage2_owner_token", filepath.Join(shop, "lock"))
@@ -83,4 +84,24 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 		require.Contains(t, output, test.output, test.command)
 		require.NotContains(t, output, "make ", test.command)
 	}
+}
+
+// make builds the program without its source folder, but into the clone.
+func TestProgramFindsTheCloneThatContainsIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	clone := t.TempDir()
+	run := program(t, filepath.Join(clone, ".build"), "-trimpath")
+	output, status := run(t.TempDir(), "diff2")
+	require.Equal(t, 1, status)
+	require.Contains(t, output, "needs the source code")
+
+	require.NoError(t, os.WriteFile(filepath.Join(clone, "go.mod"), []byte("module redislocklab\n"), 0o644))
+	for _, stage := range []string{"stage1_setnx", "stage2_owner_token"} {
+		copyLock(t, stage, filepath.Join(clone, stage))
+	}
+	output, status = run(t.TempDir(), "diff2")
+	require.Zero(t, status, output)
+	require.Contains(t, output, "rand.Text()")
 }

@@ -2,6 +2,7 @@
 package sourcecode
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -13,22 +14,37 @@ import (
 )
 
 // Find returns the folder of the lab's go.mod: that of the clone that contains dir, or else that of the source code
-// that this program was built from.
+// that this program was built from. If that is unknown, as with -trimpath, it is the clone that contains the program or
+// its working folder.
 func Find(dir string) (string, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
 		return "", err
 	}
-	for at := dir; ; at = filepath.Dir(at) {
-		if IsLab(at) {
-			return at, nil
-		}
-		if at == filepath.Dir(at) {
-			break
-		}
+	if root := cloneAround(dir); root != "" {
+		return root, nil
 	}
 	_, self, _, _ := runtime.Caller(0)
-	return builtFrom(self, dir)
+	root, err := builtFrom(self, dir)
+	if err == nil {
+		return root, nil
+	}
+	program, _ := os.Executable()
+	working, _ := os.Getwd()
+	if root := cmp.Or(cloneAround(program), cloneAround(working)); root != "" {
+		return root, nil
+	}
+	return "", err
+}
+
+// cloneAround returns the folder of the clone that contains an absolute path, or "".
+func cloneAround(path string) string {
+	for ; !IsLab(path); path = filepath.Dir(path) {
+		if path == filepath.Dir(path) {
+			return ""
+		}
+	}
+	return path
 }
 
 var (
