@@ -7,11 +7,8 @@ package simulations
 import (
 	"testing"
 
-	"redislocklab/simulations/bubble"
-	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
@@ -39,20 +36,7 @@ import (
 //	}
 func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...judge.Invariant) verdict.Report {
 	t.Helper()
-	found := preflight.Check(t, subject)
-	if found.Said != nil {
-		return *found.Said
-	}
-	subject = found.Adapt(subject)
-	promises := append([]judge.Invariant{s.About}, also...)
-	var problem *bubble.Problem
-	report := verdict.RunRace(s, func(run func(*world.World)) {
-		problem = embedded.Run(t, subject, 3, promises, run)
-	})
-	if problem != nil {
-		return verdict.OfProblem(problem)
-	}
-	return report
+	return NewRunner(subject).Play(t, s, also...)
 }
 
 // ttl is the lease in every race.

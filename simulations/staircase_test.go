@@ -46,15 +46,20 @@ func TestExpectedVerdictsMatchTheColumns(t *testing.T) {
 
 // A run is deterministic: its report is identical every time, even if others run in parallel.
 func TestRunsAreDeterministic(t *testing.T) {
-	for _, race := range simulations.Scenarios() {
-		for _, subject := range beyond.Columns() {
-			t.Run(race.Name+"/"+subject.Name, func(t *testing.T) {
-				t.Parallel()
-				first := fmt.Sprintf("%#v", simulations.Play(t, race, subject))
-				for range 3 {
-					require.Equal(t, first, fmt.Sprintf("%#v", simulations.Play(t, race, subject)))
+	for _, subject := range beyond.Columns() {
+		t.Run(subject.Name, func(t *testing.T) {
+			t.Parallel()
+			first := map[string]string{}
+			for i := range 4 {
+				runner := simulations.NewRunner(subject)
+				for _, race := range simulations.Scenarios() {
+					report := fmt.Sprintf("%#v", runner.Play(t, race))
+					if i == 0 {
+						first[race.Name] = report
+					}
+					require.Equal(t, first[race.Name], report, race.Name)
 				}
-			})
-		}
+			}
+		})
 	}
 }

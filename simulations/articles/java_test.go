@@ -61,11 +61,12 @@ func TestJavaIsLikeGo(t *testing.T) {
 // requireSameRaces plays the races in which no process waits. The race "resent" depends on the client: Lettuce, which
 // Spring uses for article 1, sends a command again like go-redis, and Jedis does not.
 func requireSameRaces(t *testing.T, inJava, inGo locks.Subject) {
+	javaRunner, goRunner := simulations.NewRunner(inJava), simulations.NewRunner(inGo)
 	for _, race := range simulations.Scenarios() {
 		if race.Waits {
 			continue
 		}
-		got, want := simulations.Play(t, race, inJava), simulations.Play(t, race, inGo)
+		got, want := javaRunner.Play(t, race), goRunner.Play(t, race)
 		if race.Name == "resent" {
 			require.Equal(t, strings.HasPrefix(inGo.Name, "article1/"), got.Verdict == verdict.Broken, "%s", got)
 			continue

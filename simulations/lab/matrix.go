@@ -34,14 +34,16 @@ func (l *Lab) matrix(args []string) error {
 		return strings.TrimRight(text, " ") + "\n"
 	}
 	head := []any{"race on stage"}
+	var runners []*simulations.Runner
 	for _, subject := range columns {
 		head = append(head, commands.Stage(subject.Name))
+		runners = append(runners, simulations.NewRunner(subject))
 	}
 	fmt.Fprint(l.Out, row(head...))
 	for _, scenario := range simulations.Scenarios() {
 		cells := []any{scenario.Name}
-		for _, subject := range columns {
-			cells = append(cells, simulations.Play(l.T, scenario, subject).Verdict)
+		for _, runner := range runners {
+			cells = append(cells, runner.Play(l.T, scenario).Verdict)
 		}
 		fmt.Fprint(l.Out, l.colours.Verdicts(row(cells...)))
 	}

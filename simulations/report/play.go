@@ -41,16 +41,13 @@ func Lab(t *testing.T) Page {
 
 // Races runs every race on every lock.
 func Races(t *testing.T, title string, races []world.Scenario, subjects []locks.Subject) Table {
-	table := Table{Title: title}
+	table := Table{Title: title, Rows: make([][]Run, len(races))}
 	for _, lock := range subjects {
 		table.Locks = append(table.Locks, lock.Name)
-	}
-	for _, race := range races {
-		var row []Run
-		for _, lock := range subjects {
-			row = append(row, OfRace(race, lock, simulations.Play(t, race, lock)))
+		runner := simulations.NewRunner(lock)
+		for i, race := range races {
+			table.Rows[i] = append(table.Rows[i], OfRace(race, lock, runner.Play(t, race)))
 		}
-		table.Rows = append(table.Rows, row)
 	}
 	return table
 }

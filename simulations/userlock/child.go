@@ -9,6 +9,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/foreign/standin"
@@ -73,6 +74,7 @@ type session struct {
 	subject locks.Subject
 	errs    contract.Errors
 	results results
+	races   *simulations.Runner // nil before the first race, when subject may still change
 
 	// For the lock of a program:
 	program  *external.Program

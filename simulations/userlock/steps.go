@@ -75,7 +75,10 @@ func (s *session) raceStep(name string) step {
 		if err != nil {
 			s.t.Fatal(err)
 		}
-		report := simulations.Play(s.t, scenario, s.subject, judge.OwnerOnly) // a waiter must not delete the holder's key
+		if s.races == nil {
+			s.races = simulations.NewRunner(s.subject)
+		}
+		report := s.races.Play(s.t, scenario, judge.OwnerOnly) // a waiter must not delete the holder's key
 		return f.with(report)
 	}}
 }
