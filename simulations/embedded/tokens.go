@@ -3,6 +3,7 @@ package embedded
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"redislocklab/simulations/token"
@@ -14,7 +15,9 @@ type tokens []string
 func tokensIn(seen, script string) tokens { return token.InText(seen, script) }
 
 // placeholder stands for the nth token. It has the token's length, which a script may look at.
-func (t tokens) placeholder(n int) string { return fmt.Sprintf("\x00%d.%d\x00", n, len(t[n])) }
+func (t tokens) placeholder(n int) string {
+	return "\x00" + strconv.Itoa(n) + "." + strconv.Itoa(len(t[n])) + "\x00"
+}
 
 // hide replaces the tokens in a text by placeholders.
 func (t tokens) hide(text string) string {

@@ -64,7 +64,7 @@ func (r *roundTrip) run(ctx context.Context) error {
 			r.actor.sentLate = r.actor.world.now()
 		}
 		r.sent = r.actor.world.now()
-		if r.actor.disconnectedFrom == fmt.Sprint(r.cmd.Args()) { // its client sends the command again
+		if from := r.actor.disconnectedFrom; from != "" && from == fmt.Sprint(r.cmd.Args()) { // its client sends the command again
 			r.actor.disconnectedFrom, r.resent, r.actor.call.unanswered = "", true, false
 		}
 		if r.actor.holder.Waits && r.sent > r.actor.holder.BudgetEnd {

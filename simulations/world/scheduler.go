@@ -119,7 +119,12 @@ func (w *World) pendingSteps() []*step {
 // the same time in any order, so these are sorted by what they do and, if one woke the other, the cause
 // comes first.
 func (w *World) addStep(s *step) {
-	woken := func(s *step) int { return map[bool]int{true: 1}[s.wokenByOther] }
+	woken := func(s *step) int {
+		if s.wokenByOther {
+			return 1
+		}
+		return 0
+	}
 	w.pending = append(w.pending, s)
 	slices.SortStableFunc(w.pending, func(s, other *step) int {
 		return cmp.Or(cmp.Compare(s.since, other.since), cmp.Compare(s.point, other.point), cmp.Compare(s.firstArg, other.firstArg),
