@@ -17,6 +17,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -95,7 +96,7 @@ func (env *buildEnv) judgePackages(ctx context.Context) (*judgePackages, error) 
 // packages lists and type-checks the packages that the lock needs. number is that of the lock in the program. The error
 // is a *Refusal if the lock does not compile, or uses something that cannot be rebuilt.
 func (env *buildEnv) packages(ctx context.Context, judge *judgePackages, number int) (*packages, error) {
-	list, err := env.list(ctx, "-deps", ".")
+	list, err := env.listLock(ctx, judge)
 	if err != nil {
 		return nil, err
 	}
@@ -125,6 +126,32 @@ func (env *buildEnv) packages(ctx context.Context, judge *judgePackages, number 
 		}
 	}
 	return p, nil
+}
+
+// listLock lists the lock's package after its dependencies. It omits them if the lock imports only packages of the judge,
+// as most do, because loading them takes several times longer.
+func (env *buildEnv) listLock(ctx context.Context, judge *judgePackages) ([]*listedPackage, error) {
+	list, err := env.list(ctx, "-find", ".")
+	if err == nil && len(list) == 1 && list[0].Error == nil && env.importsOnly(list[0], judge) {
+		return list, nil
+	}
+	return env.list(ctx, "-deps", ".")
+}
+
+// importsOnly reports whether the judge has all imports of a package.
+func (env *buildEnv) importsOnly(p *listedPackage, judge *judgePackages) bool {
+	for _, name := range p.GoFiles {
+		file, err := parser.ParseFile(token.NewFileSet(), env.actualPath(filepath.Join(p.Dir, name)), nil, parser.ImportsOnly)
+		if err != nil {
+			return false
+		}
+		for _, spec := range file.Imports {
+			if path, _ := strconv.Unquote(spec.Path.Value); judge.all[path] == nil {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func (env *buildEnv) list(ctx context.Context, args ...string) (all []*listedPackage, err error) {

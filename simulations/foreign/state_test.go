@@ -13,6 +13,7 @@ func TestFindState(t *testing.T) {
 		t.Skip("slow")
 	}
 	t.Setenv("GOPROXY", "off")
+	var judge *judgePackages
 	for declaration, perProcess := range map[string]bool{
 		`var errTaken = errors.New("taken")`:                                 false,
 		`var errTaken = errors.New("taken"); func init() { errTaken = nil }`: true,
@@ -39,7 +40,12 @@ func TestFindState(t *testing.T) {
 		require.NoError(t, err)
 		env, err := Lock{Root: lab, Folder: dir}.buildEnv(t.Context(), t.TempDir())
 		require.NoError(t, err)
-		packages := packagesOf(t, env)
+		if judge == nil {
+			judge, err = env.judgePackages(t.Context())
+			require.NoError(t, err)
+		}
+		packages, err := env.packages(t.Context(), judge, 0)
+		require.NoError(t, err)
 		packages.findState()
 		require.Equal(t, perProcess, packages.lock.perProcess, declaration)
 	}
