@@ -2,10 +2,12 @@ package beyond_test
 
 import (
 	"context"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond"
@@ -45,7 +47,7 @@ func TestLockWhileSlotMoves(t *testing.T) {
 					if ctx.Err() != nil {
 						return clienthook.Fail(cmds, ctx.Err())
 					}
-					if keys, _ := cmds[0].Args()[min(2, len(cmds[0].Args())-1)].(int); keys > 1 && time.Now().Before(moved) {
+					if hasSeveralKeys(cmds[0]) && time.Now().Before(moved) {
 						return clienthook.Fail(cmds, tryAgain{})
 					}
 					return send(ctx, cmds)
@@ -77,4 +79,33 @@ func TestLockWhileSlotMoves(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A last attempt at the time limit would race with that limit, and the error would not always name the moving slot.
+func TestRetriesEndBeforeTheirTimeLimit(t *testing.T) {
+	for _, subject := range beyond.Columns() {
+		for _, ttl := range []time.Duration{time.Second, 1050 * time.Millisecond, 3 * time.Second} {
+			embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+				var firstSent sync.Map // by script
+				client := connect()
+				client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+					if !hasSeveralKeys(cmds[0]) {
+						return send(ctx, cmds)
+					}
+					first, _ := firstSent.LoadOrStore(cmds[0].Args()[1], time.Now())
+					assert.Less(t, time.Since(first.(time.Time)), ttl, subject.Name)
+					return clienthook.Fail(cmds, tryAgain{})
+				}))
+				if waiter, waits := subject.Holder([]redis.UniversalClient{client}, "order").(locks.Waiter); waits {
+					require.ErrorIs(t, waiter.Lock(t.Context(), ttl), tryAgain{})
+					time.Sleep(2 * ttl) // until the lock does not try to release any more
+				}
+			})
+		}
+	}
+}
+
+func hasSeveralKeys(script redis.Cmder) bool {
+	keys, _ := script.Args()[min(2, len(script.Args())-1)].(int)
+	return keys > 1
 }

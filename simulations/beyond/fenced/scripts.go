@@ -50,14 +50,14 @@ func (l *Lock) keys() []string {
 func (l *Lock) untilMoved(ctx context.Context, ttl time.Duration, run func() *redis.Cmd) *redis.Cmd {
 	for end := time.Now().Add(ttl); ; {
 		cmd := run()
-		if !l.slotMoves(cmd.Err()) || time.Now().After(end) {
+		if !l.slotMoves(cmd.Err()) {
 			return cmd
 		}
 		select {
 		case <-time.After(min(ttl/10, 100*time.Millisecond)):
 		case <-ctx.Done():
 		}
-		if ctx.Err() != nil {
+		if ctx.Err() != nil || !time.Now().Before(end) {
 			return cmd // whose error says why
 		}
 	}
