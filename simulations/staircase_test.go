@@ -14,12 +14,16 @@ import (
 // Every race on every lock gives the expected verdict. To print one run:
 // go test ./simulations -run 'Staircase/gc-pause/stage2' -v
 func TestStaircase(t *testing.T) {
+	runners := map[string]*simulations.Runner{}
+	for _, subject := range beyond.Columns() {
+		runners[subject.Name] = simulations.NewRunner(subject)
+	}
 	for _, race := range simulations.Scenarios() {
 		t.Run(race.Name, func(t *testing.T) {
 			for _, subject := range beyond.Columns() {
 				t.Run(subject.Name, func(t *testing.T) {
 					want := simulations.Expected(race.Name, subject.Name)
-					report := simulations.Play(t, race, subject)
+					report := runners[subject.Name].Play(t, race)
 					fmt.Fprintf(t.Output(), "%s on %s: %s (expected: %s)\n\n%s\n", race.Name, subject.Name, report.Verdict, want, report)
 					report.Require(t, want, race.About)
 				})

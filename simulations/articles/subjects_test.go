@@ -44,11 +44,12 @@ func TestVerdicts(t *testing.T) {
 	want := expected(t)
 	for _, subject := range Subjects() {
 		t.Run(subject.Name, func(t *testing.T) {
+			runner := simulations.NewRunner(subject)
 			for _, scenario := range simulations.Scenarios() {
 				t.Run(scenario.Name, func(t *testing.T) {
 					verdict, known := want[scenario.Name][path.Base(subject.Name)]
 					require.True(t, known, "the table has no verdict for %s on %s", scenario.Name, subject.Name)
-					report := simulations.Play(t, scenario, subject)
+					report := runner.Play(t, scenario)
 					fmt.Fprint(t.Output(), report)
 					report.Require(t, verdict, scenario.About)
 				})

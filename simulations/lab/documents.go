@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/docgen"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/report"
 	"redislocklab/simulations/verdict"
@@ -28,6 +29,9 @@ func (l *Lab) asMake() *Lab {
 
 // documents returns the generator of the documents. It gets the blocks that show what a command prints.
 func (l *Lab) documents() *docgen.Generator {
+	if l.explored == nil {
+		l.explored = map[string]verdict.Report{}
+	}
 	g := &docgen.Generator{T: l.T, Root: l.Root, Play: l.playRace}
 	g.Blocks = map[string]docgen.Block{
 		"exercise": {Args: 1, Write: l.exerciseStart},
@@ -71,7 +75,7 @@ func (l *Lab) exploration(g *docgen.Generator, lock string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	result := explorer.Explore(l.T, subject, bounds)
+	result := l.exploreOnce(subject, bounds)
 	return g.Picture(report.OfExploration(subject, result), markdown.Fence("text", describeExploration(result, subject, bounds)))
 }
 
@@ -82,7 +86,7 @@ func (l *Lab) explorationSummary(args []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	r := explorer.Explore(l.T, subject, bounds)
+	r := l.exploreOnce(subject, bounds)
 	text := fmt.Sprintf("%s:\n", bounds)
 	if r.Verdict == verdict.Broken {
 		text += fmt.Sprintf("BROKEN  %s, by %s\n\n%s\n", r.Violation.Invariant, lastEvent(r.Trace), replayCommand(subject, bounds, r.Schedule, ""))
@@ -98,7 +102,7 @@ func (l *Lab) explorationSummary(args []string) (string, error) {
 func (l *Lab) explorationTable([]string) (string, error) {
 	text := "| stage | promises | every interleaving | schedules, or the one that breaks | states |\n|---|---|---|---|---|\n"
 	for _, stage := range simulations.Stages() {
-		r := explorer.Explore(l.T, stage, explorer.Bounds{})
+		r := l.exploreOnce(stage, explorer.Bounds{})
 		schedules, states := drawing.Thousands(r.Schedules), drawing.Thousands(r.States)
 		if r.Verdict == verdict.Broken {
 			schedules, states = "`"+r.Schedule+"`", ""
@@ -106,4 +110,13 @@ func (l *Lab) explorationTable([]string) (string, error) {
 		text += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", commands.Stage(stage.Name), promises(stage), r.Verdict, schedules, states)
 	}
 	return text, nil
+}
+
+// exploreOnce explores a lock of the lab. Several documents show the same exploration, each in two languages.
+func (l *Lab) exploreOnce(subject locks.Subject, bounds explorer.Bounds) verdict.Report {
+	key := fmt.Sprintf("%s %#v", subject.Name, bounds)
+	if _, known := l.explored[key]; !known {
+		l.explored[key] = explorer.Explore(l.T, subject, bounds)
+	}
+	return l.explored[key]
 }

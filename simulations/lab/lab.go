@@ -24,6 +24,7 @@ import (
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/terminal"
 	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
 )
 
 // Lab runs one command.
@@ -44,6 +45,7 @@ type Lab struct {
 	redis         *realredis.Redis // runs the races; nil: they are simulated
 	pager         *terminal.Pager  // pauses after each screen; nil: nobody reads along
 	progressShown bool
+	explored      map[string]verdict.Report // see exploreOnce
 }
 
 // run has the function of each command. It gets all arguments; one that was not given is "".

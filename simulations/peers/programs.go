@@ -24,6 +24,7 @@ type program struct {
 	renews   bool // it has a watchdog, whose clock cannot be simulated
 
 	running *external.Program
+	races   *simulations.Runner
 	lease   time.Duration // of the last race in real time, if the program renews it
 }
 
@@ -66,6 +67,7 @@ func (p *program) start(t, owner *testing.T) {
 	}
 	if p.running == nil {
 		p.running = external.New(p.command, ".")
+		p.races = simulations.NewRunner(p.running.Subject())
 		owner.Cleanup(p.running.Close)
 	}
 }
@@ -77,7 +79,7 @@ func (p *program) inRealTime(race world.Scenario) bool {
 
 func (p *program) run(t *testing.T, race world.Scenario) verdict.Report {
 	if !p.inRealTime(race) {
-		return shorten(simulations.Play(t, race, p.running.Subject()))
+		return shorten(p.races.Play(t, race))
 	}
 	lease, server := startServer(t, race)
 	if p.language == java && !race.OwnServers && (!race.Waits || race.Name == "holder-crash") { // which lasts longer than its lease
