@@ -5,10 +5,13 @@ import (
 	_ "embed"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
+	"testing/fstest"
 	"time"
 
 	"redislocklab/simulations/commands"
@@ -36,19 +39,47 @@ func (p *Program) forJava() (command string, environment []string, err error) {
 	return "java " + javaOptions + " LabRunner", []string{"JAVA_LOCK=" + class, "CLASSPATH=" + classPath}, nil
 }
 
+// runnerClasses has the class files of the runner, by the path of the javac that has compiled them.
+var runnerClasses sync.Map // string -> fs.FS
+
+// compileRunner returns a new folder with the classes of the runner.
 func compileRunner(limit time.Duration) (folder string, err error) {
 	if folder, err = os.MkdirTemp("", "redislocklab-java"); err != nil {
 		return "", err
 	}
-	source := filepath.Join(folder, "LabRunner.java")
-	if err = os.WriteFile(source, javaRunner, 0o600); err == nil {
-		err = compile(limit, "-J-XX:TieredStopAtLevel=1", "-proc:none", "-d", folder, source)
-	}
-	if err != nil {
+	if err = writeRunner(folder, limit); err != nil {
 		_ = os.RemoveAll(folder)
 		return "", err
 	}
 	return folder, nil
+}
+
+func writeRunner(folder string, limit time.Duration) error {
+	javac, _ := exec.LookPath("javac") // compile explains the error
+	if classes, known := runnerClasses.Load(javac); known {
+		return os.CopyFS(folder, classes.(fs.FS))
+	}
+	source := filepath.Join(folder, "LabRunner.java")
+	if err := os.WriteFile(source, javaRunner, 0o600); err != nil {
+		return err
+	}
+	if err := compile(limit, "-J-XX:TieredStopAtLevel=1", "-proc:none", "-d", folder, source); err != nil {
+		return err
+	}
+	files, err := os.ReadDir(folder)
+	if err != nil {
+		return err
+	}
+	classes := fstest.MapFS{}
+	for _, file := range files {
+		data, err := os.ReadFile(filepath.Join(folder, file.Name()))
+		if err != nil {
+			return err
+		}
+		classes[file.Name()] = &fstest.MapFile{Data: data}
+	}
+	runnerClasses.Store(javac, classes)
+	return nil
 }
 
 func compile(limit time.Duration, args ...string) error {

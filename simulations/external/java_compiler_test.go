@@ -40,3 +40,16 @@ func TestCompilerThatHangs(t *testing.T) {
 	_, err := compileRunner(100 * time.Millisecond)
 	require.EqualError(t, err, "javac has not finished within 100ms")
 }
+
+func TestRunnerIsCompiledOnce(t *testing.T) {
+	useCompiler(t, `while [ "$1" != -d ]; do shift; done; echo $$ > "$2/LabRunner.class"`)
+	class := func() []byte {
+		folder, err := compileRunner(time.Minute)
+		require.NoError(t, err)
+		defer os.RemoveAll(folder)
+		processID, err := os.ReadFile(filepath.Join(folder, "LabRunner.class"))
+		require.NoError(t, err)
+		return processID
+	}
+	require.Equal(t, class(), class())
+}

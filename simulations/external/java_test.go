@@ -21,7 +21,7 @@ import (
 
 // buildAdapters builds the adapters in the folder java, and returns where Java finds them.
 func buildAdapters(t *testing.T) (classPath string) {
-	requireTool(t, "a JDK and Maven", "mvn", "-version")
+	requireTool(t, "a JDK and Maven", "sh", "-c", "command -v javac && command -v mvn")
 	require.NoError(t, buildOnce())
 	return "../../.build/java/classes:../../.build/java/dependency/*"
 }
