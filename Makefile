@@ -255,7 +255,7 @@ CONCURRENT = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/s
 SLOW = $(addprefix redislocklab/,$(patsubst %/,%,$(sort $(dir $(shell grep -rlF 'testing.Short()' --include='*_test.go' stage* simulations)))))
 
 # These take longest, or wait in real time. They begin first, so that no core is idle at the end.
-SLOWEST = $(addprefix redislocklab/simulations/,userlock explorer report articles lab)
+SLOWEST = $(addprefix redislocklab/simulations/,userlock explorer articles external report lab workshop)
 
 test-redis:
 	@command -v redis-server > /dev/null || echo '$(NO_SERVER)' >&2
@@ -296,8 +296,9 @@ check-docs: lab
 check-race:
 	@$(if $(HAS_COMPILER),echo 'go test -race -short'; go test -race -short -vet=off $(filter $(CONCURRENT),$(PACKAGES)),echo '$(NO_COMPILER)')
 
+# SLOW_FLAGS has more flags for go test.
 check-tests:
-	@echo 'go test'; go test -vet=off -timeout 20m $(filter $(PACKAGES),$(SLOWEST)) $(filter $(SLOW),$(PACKAGES))
+	@echo 'go test'; go test -vet=off -timeout 20m $(SLOW_FLAGS) $(filter $(PACKAGES),$(SLOWEST)) $(filter $(SLOW),$(PACKAGES))
 	@echo 'go test -short'; go test -short -vet=off $(filter-out $(SLOW),$(PACKAGES))
 
 check-peers-code:
