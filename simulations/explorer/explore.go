@@ -79,6 +79,7 @@ func newExplorer(t *testing.T, subject locks.Subject, bounds Bounds, o options) 
 func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) verdict.Report {
 	e.memory = tuneMemory()
 	defer e.memory.restore()
+	defer enlargeStacks()()
 	if e.lock = preflight.Check(t, e.subject); e.lock.Said != nil {
 		return *e.lock.Said
 	}
