@@ -18,6 +18,7 @@ type Table map[string]string
 type format struct {
 	english *regexp.Regexp
 	chinese string
+	literal string // the longest text between the verbs; searching for it is much faster than the pattern
 }
 
 var (
@@ -31,7 +32,8 @@ var (
 			return cmp.Or(strings.IndexByte(b, '%')-strings.IndexByte(a, '%'), len(b)-len(a), strings.Compare(a, b))
 		}
 		for _, english := range slices.SortedFunc(maps.Keys(formats), bySpecificity) {
-			all = append(all, format{pattern(english), formats[english]})
+			literal := slices.MaxFunc(verb.Split(english, -1), func(a, b string) int { return len(a) - len(b) })
+			all = append(all, format{pattern(english), formats[english], literal})
 		}
 		return all
 	})
@@ -87,6 +89,9 @@ func InChinese(english string) string {
 		return text
 	}
 	for _, f := range compile() {
+		if !strings.Contains(english, f.literal) {
+			continue
+		}
 		if at := f.english.FindStringSubmatchIndex(english); at != nil {
 			return expand(f.chinese, english, at)
 		}
