@@ -240,10 +240,10 @@ bench:
 		../../.build/bench -test.run '^TestMeasure$$' -test.timeout 60m -measure $(if $(SAVE),-save)
 	$(if $(SAVE),@$(MAKE) --no-print-directory docs)
 
-# make check runs all tests, go vet and the race detector.
+# make check runs all tests, go vet and the race detector. The tests of userlock begin first, because they mostly wait.
 test:
 	@$(info $(TEST))sh $(COMPILE) -test $(PACKAGES)
-	@go test -short -vet=off $(PACKAGES)
+	@go test -short -vet=off $(filter %/userlock,$(PACKAGES)) $(PACKAGES)
 
 # The race detector needs a C compiler, and runs for the packages in which goroutines meet. The tests of beyond run the
 # explorer with it.

@@ -68,7 +68,7 @@ func (l *Lab) judge(args []string) error {
 func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
-	lock.Dir = l.Dir
+	lock.Dir, lock.Together = l.Dir, l.built
 	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, func(f userlock.Finding) {
 		if f.Bounds != nil {
 			l.showProgress("every interleaving: %s …", plural(f.Schedules, "schedule"))

@@ -145,7 +145,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 		"a wrong bound":  {folder: "stage3_lua", faults: "x", status: notJudged, check: func(r jsonResult) { require.Contains(t, r.Reason, "FAULTS=x") }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			lab := newLab(t)
+			lab := labWithBuiltStages(t)
 			require.ErrorIs(t, lab.Run([]string{"judge", test.folder, "2", "1", test.faults, "", "json"}, false), test.status)
 			var result jsonResult
 			require.NoError(t, json.Unmarshal(lab.out.Bytes(), &result), "only JSON is printed")

@@ -14,7 +14,7 @@ import (
 )
 
 func TestJudgeOutput(t *testing.T) {
-	lab := newLab(t)
+	lab := labWithBuiltStages(t)
 	text := lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0")
 	require.Regexp(t, `(?s)^stage2_owner_token
 

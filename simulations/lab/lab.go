@@ -24,6 +24,7 @@ import (
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/terminal"
 	"redislocklab/simulations/translate"
+	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
 
@@ -46,6 +47,7 @@ type Lab struct {
 	pager         *terminal.Pager  // pauses after each screen; nil: nobody reads along
 	progressShown bool
 	explored      map[string]verdict.Report // see exploreOnce
+	built         *userlock.Together        // locks that need no build; may be nil
 }
 
 // run has the function of each command. It gets all arguments; one that was not given is "".

@@ -16,6 +16,7 @@ import (
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/translate"
+	"redislocklab/simulations/userlock"
 )
 
 // testLab is a lab whose output a test can read.
@@ -192,4 +193,19 @@ func TestDocsUpdatesWhatDocsCheckReports(t *testing.T) {
 	require.ErrorContains(t, lab.Run([]string{"docs-check"}, false), "no-such")
 	require.NoError(t, os.WriteFile(readme, []byte("<!-- begin race gc-pause stage3_lua -->\nno end\n"), 0o644))
 	require.ErrorContains(t, lab.Run([]string{"docs-check"}, false), "begin")
+}
+
+// builtStages is shared by all tests. TestMain removes it.
+var builtStages *userlock.Together
+
+// labWithBuiltStages returns a lab that judges the folders of stages 2 and 3 without linking a program each time.
+func labWithBuiltStages(t *testing.T) testLab {
+	lab := newLab(t)
+	if builtStages == nil {
+		var err error
+		builtStages, err = userlock.BuildTogether(t.Context(), lab.Root, []userlock.Lock{{Folder: "stage2_owner_token"}, {Folder: "stage3_lua"}})
+		require.NoError(t, err)
+	}
+	lab.built = builtStages
+	return lab
 }

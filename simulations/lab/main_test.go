@@ -16,6 +16,7 @@ func TestMain(m *testing.M) {
 		Main(os.Args[1:])
 	}
 	status := m.Run()
+	builtStages.Remove()
 	if copied, err := copied(); err == nil {
 		_ = os.RemoveAll(copied)
 	}

@@ -66,7 +66,7 @@ func (l *Lab) playLock(args []string) error {
 	if err != nil {
 		return err
 	}
-	lock.Dir = l.Dir
+	lock.Dir, lock.Together = l.Dir, l.built
 	ctx, stop := interruptible()
 	defer stop()
 	end, judged, err := lock.Play(l.showingBuilds(ctx), l.Root, l.moves(moves), l.colours.Writer(l.Out), l.interactive() && moves == "")

@@ -40,9 +40,9 @@ func TestPlayLockInAFolder(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	won := newLab(t).run(nil, "play-lock", "stage2_owner_token", "AAAtBA")
+	won := labWithBuiltStages(t).run(nil, "play-lock", "stage2_owner_token", "AAAtBA")
 	require.Contains(t, won, "A deleted the lock that B holds")
 	require.Contains(t, won, "make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA\n")
-	newLab(t).run(exitStatus(game.Left), "play-lock", "stage2_owner_token", "AAA")
+	labWithBuiltStages(t).run(exitStatus(game.Left), "play-lock", "stage2_owner_token", "AAA")
 	require.Contains(t, newLab(t).run(notJudged, "play-lock", "no-folder", "AAA"), "not judged: there is no folder")
 }

@@ -17,7 +17,7 @@ func TestReportLock(t *testing.T) {
 		t.Skip("slow")
 	}
 	page := func(folder string) report.Page {
-		lab := newLab(t)
+		lab := labWithBuiltStages(t)
 		lock, err := parseLock(folder, "2", "1", "0", "")
 		require.NoError(t, err)
 		judged, err := lab.runLock(lock)
