@@ -16,7 +16,7 @@ export GOPROXY := file://$(CURDIR)/$(MODULES),$(shell go env GOPROXY)
 endif
 
 # Compiling takes much less time without debug information, without inlining in the Redis clients, and with fewer
-# garbage collections. With -trimpath, copies of a package in other folders are not compiled again. The settings are
+# garbage collections. With -trimpath, clones and temporary copies share their compiled packages. The settings are
 # exported, so that the go commands that the lab starts use the same compiled packages. Benchmarks measure the default
 # build.
 FAST_BUILD ?= $(if $(filter bench bench-explore,$(MAKECMDGOALS)),0,1)

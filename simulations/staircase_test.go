@@ -53,16 +53,17 @@ func TestRunsAreDeterministic(t *testing.T) {
 	for _, subject := range beyond.Columns() {
 		t.Run(subject.Name, func(t *testing.T) {
 			t.Parallel()
-			first := map[string]string{}
-			for i := range 4 {
-				runner := simulations.NewRunner(subject)
-				for _, race := range simulations.Scenarios() {
-					report := fmt.Sprintf("%#v", runner.Play(t, race))
-					if i == 0 {
-						first[race.Name] = report
+			var runners [4]*simulations.Runner
+			for i := range runners {
+				runners[i] = simulations.NewRunner(subject)
+			}
+			for _, race := range simulations.Scenarios() {
+				t.Run(race.Name, func(t *testing.T) {
+					first := fmt.Sprintf("%#v", runners[0].Play(t, race))
+					for _, runner := range runners[1:] {
+						require.Equal(t, first, fmt.Sprintf("%#v", runner.Play(t, race)))
 					}
-					require.Equal(t, first[race.Name], report, race.Name)
-				}
+				})
 			}
 		})
 	}

@@ -83,6 +83,7 @@ func TestLockWhileSlotMoves(t *testing.T) {
 
 // A last attempt at the time limit would race with that limit, and the error would not always name the moving slot.
 func TestRetriesEndBeforeTheirTimeLimit(t *testing.T) {
+	checked := 0
 	for _, subject := range beyond.Columns() {
 		for _, ttl := range []time.Duration{time.Second, 1050 * time.Millisecond, 3 * time.Second} {
 			embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
@@ -99,10 +100,12 @@ func TestRetriesEndBeforeTheirTimeLimit(t *testing.T) {
 				if waiter, waits := subject.Holder([]redis.UniversalClient{client}, "order").(locks.Waiter); waits {
 					require.ErrorIs(t, waiter.Lock(t.Context(), ttl), tryAgain{})
 					time.Sleep(2 * ttl) // until the lock does not try to release any more
+					checked++
 				}
 			})
 		}
 	}
+	require.NotZero(t, checked)
 }
 
 func hasSeveralKeys(script redis.Cmder) bool {

@@ -38,12 +38,12 @@ func TestMutantsAreDetected(t *testing.T) {
 		}
 	}
 	binary := s.build()
-	run := func(tests string) (output string, err error) {
-		printed, err := exec.CommandContext(t.Context(), binary, "-test.timeout=5s", "-test.run=^Test$/^"+tests).CombinedOutput()
+	run := func(tests, limit string) (output string, err error) {
+		printed, err := exec.CommandContext(t.Context(), binary, "-test.timeout="+limit, "-test.run=^Test$/^"+tests).CombinedOutput()
 		return string(printed), err
 	}
 
-	output, err := run("original")
+	output, err := run("original", "5m")
 	require.NoError(t, err, "a test fails without a fault:\n%s", output)
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) {
@@ -51,7 +51,7 @@ func TestMutantsAreDetected(t *testing.T) {
 				t.Skip("slow")
 			}
 			test := names[m.name] + "." + m.test
-			output, err := run(test + "$")
+			output, err := run(test+"$", "5s") // a mutant may hang
 			require.Error(t, err, "no test has failed:\n%s", output)
 			require.Contains(t, output, "Test/"+test, "it failed for another reason")
 

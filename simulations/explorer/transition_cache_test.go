@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -24,6 +25,7 @@ import (
 // With the transition cache, an exploration must find the same graph, state by state, as when it
 // executes every transition.
 func TestTransitionCachePredictsTheSameGraph(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2)) // with concurrent workers, wherever it runs
 	subjects := simulations.Stages()[2:4]
 	if !testing.Short() {
 		for n := range 5 {

@@ -21,10 +21,15 @@ import (
 
 // buildAdapters builds the adapters in the folder java, and returns where Java finds them.
 func buildAdapters(t *testing.T) (classPath string) {
-	requireTool(t, "a JDK and Maven", "sh", "-c", "command -v javac && command -v mvn")
+	if !mavenWorks { // asking takes a second
+		requireTool(t, "a JDK and Maven", "mvn", "-version")
+		mavenWorks = true
+	}
 	require.NoError(t, buildOnce())
 	return "../../.build/java/classes:../../.build/java/dependency/*"
 }
+
+var mavenWorks bool
 
 var buildOnce = sync.OnceValue(func() error {
 	build := exec.Command("mvn", "-q", "-B", "compile", "dependency:copy-dependencies")

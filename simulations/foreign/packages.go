@@ -138,7 +138,7 @@ func (env *buildEnv) listLock(ctx context.Context, judge *judgePackages) ([]*lis
 	return env.list(ctx, "-deps", ".")
 }
 
-// importsOnly reports whether the judge has all imports of a package.
+// importsOnly reports whether the judge has all imports of a package, and none of them may be forbidden.
 func (env *buildEnv) importsOnly(p *listedPackage, judge *judgePackages) bool {
 	for _, name := range p.GoFiles {
 		file, err := parser.ParseFile(token.NewFileSet(), env.actualPath(filepath.Join(p.Dir, name)), nil, parser.ImportsOnly)
@@ -146,7 +146,7 @@ func (env *buildEnv) importsOnly(p *listedPackage, judge *judgePackages) bool {
 			return false
 		}
 		for _, spec := range file.Imports {
-			if path, _ := strconv.Unquote(spec.Path.Value); judge.all[path] == nil {
+			if path, _ := strconv.Unquote(spec.Path.Value); judge.all[path] == nil || strings.Contains(path, "internal") {
 				return false
 			}
 		}

@@ -89,8 +89,10 @@ TESTS`)
 	if err := env.write(filepath.Join(env.judged, "main.go"), []byte(source)); err != nil {
 		return err
 	}
-	// Without optimization, because the compiler takes longer than anything else here.
-	_, err := env.goCommand(ctx, "build", "-gcflags="+programPath+"/...=-N -l -dwarf=false", "-ldflags=-w", "-o="+path, programPath)
+	// Without optimization, because the compiler takes longer than anything else here. testing.Testing must be true, as
+	// in the tests of the lock's project.
+	_, err := env.goCommand(ctx, "build", "-gcflags="+programPath+"/...=-N -l -dwarf=false",
+		"-ldflags=-w -X=testing.testBinary=1", "-o="+path, programPath)
 	return err
 }
 

@@ -52,6 +52,7 @@ func (l *Lab) progress([]string) error {
 		return []userlock.Files{files}
 	})
 	defer together.Remove()
+	showBusy() // a slow build has replaced it
 	for e, judged := range forEachExercise(func(e workshop.Exercise) result {
 		judged, err := e.Run(ctx, l.Root, workshop.Request{Together: together})
 		return result{judged, err}

@@ -47,7 +47,7 @@ type Lab struct {
 	pager         *terminal.Pager  // pauses after each screen; nil: nobody reads along
 	progressShown bool
 	explored      map[string]verdict.Report // see exploreOnce
-	built         *userlock.Together        // locks that need no build; may be nil
+	built         *userlock.Together        // locks that a test has built in advance; else nil
 }
 
 // run has the function of each command. It gets all arguments; one that was not given is "".

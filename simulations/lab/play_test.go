@@ -40,7 +40,7 @@ func TestPlayLockInAFolder(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	won := labWithBuiltStages(t).run(nil, "play-lock", "stage2_owner_token", "AAAtBA")
+	won := newLab(t).run(nil, "play-lock", "stage2_owner_token", "AAAtBA")
 	require.Contains(t, won, "A deleted the lock that B holds")
 	require.Contains(t, won, "make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA\n")
 	labWithBuiltStages(t).run(exitStatus(game.Left), "play-lock", "stage2_owner_token", "AAA")

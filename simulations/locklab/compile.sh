@@ -23,13 +23,14 @@ go list -deps -test "$@" 2>&1 > /dev/null | {
 stale=$(GOPROXY=off go list -deps -f '{{if and .Stale .GoFiles (not .ForTest) (ne .Name "main")}}{{.ImportPath}}{{end}}' "$@" 2> /dev/null)
 set -- $stale
 
-# With -v, the go command names each package that it compiles. The lines of an error have spaces.
+# With -v, the go command names each package that it compiles. The lines of an error have spaces. Without a
+# terminal, at most eight lines appear.
 [ $# = 0 ] || GOPROXY=off go build -v "$@" 2>&1 | {
 	packages=0
 	while read -r _ error; do
 		[ -z "$error" ] && [ "$packages" -lt $# ] || continue
 		packages=$((packages + 1))
-		if [ -t 2 ] || [ $((packages % 25)) = 1 ]; then show "$compile" "$packages" $#; fi
+		if [ -t 2 ] || [ $((($# - packages) % ($# / 8 + 1))) = 0 ]; then show "$compile" "$packages" $#; fi
 	done
 }
 [ ! -t 2 ] || printf '\r\033[K' >&2

@@ -52,7 +52,7 @@ func TestCompileCountsWhatIsMissing(t *testing.T) {
 		"broken/broken.go": file("package broken; var _ = missing"),
 	}))
 	for _, step := range []struct{ args, want string }{
-		{".", "Compiling package 1 of 2\n"},
+		{".", "Compiling package 1 of 2\nCompiling package 2 of 2\n"},
 		{".", ""},
 		{"-test .", "Compiling package 1 of 1\n"},
 		{"./broken", "Compiling package 1 of 1\n"},

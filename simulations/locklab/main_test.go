@@ -11,9 +11,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// program builds the lab's program into a folder. run runs it in a folder, and returns its output and its exit status.
-func program(t *testing.T, folder, flag string) (run func(folder string, args ...string) (output string, status int)) {
+// program builds the lab's program into a folder, with source as the recorded path of its source code. run runs it in a
+// folder, and returns its output and its exit status.
+func program(t *testing.T, folder, source string) (run func(folder string, args ...string) (output string, status int)) {
 	path := filepath.Join(folder, "locklab.exe")
+	root, err := filepath.Abs("../..")
+	require.NoError(t, err)
+	// For one package, because changing the go command's -trimpath would compile all of them again.
+	flag := "-gcflags=redislocklab/simulations/sourcecode='-trimpath=" + root + "=>" + source + "'"
 	output, err := exec.Command("go", "build", flag, "-o", path, ".").CombinedOutput()
 	require.NoError(t, err, string(output))
 	return func(folder string, args ...string) (string, int) {
@@ -48,8 +53,7 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 	}
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
-	// As after go install, the program knows its source folder. -trimpath=false would compile every package again.
-	run := program(t, t.TempDir(), "-gcflags=redislocklab/simulations/sourcecode='-trimpath="+root+"=>"+root+"'")
+	run := program(t, t.TempDir(), root) // as after go install
 	empty, shop := t.TempDir(), t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(shop, "go.mod"), []byte("module example.com/shop\n\ngo 1.26.0\n"), 0o644))
 	copyLock(t, "stage2_owner_token", filepath.Join(shop, "lock"))
@@ -92,7 +96,7 @@ func TestProgramFindsTheCloneThatContainsIt(t *testing.T) {
 		t.Skip("slow")
 	}
 	clone := t.TempDir()
-	run := program(t, filepath.Join(clone, ".build"), "-trimpath")
+	run := program(t, filepath.Join(clone, ".build"), "redislocklab")
 	output, status := run(t.TempDir(), "diff2")
 	require.Equal(t, 1, status)
 	require.Contains(t, output, "needs the source code")

@@ -14,8 +14,8 @@ import (
 )
 
 // Find returns the folder of the lab's go.mod: that of the clone that contains dir, or else that of the source code
-// that this program was built from. If that is unknown, as with -trimpath, it is the clone that contains the program or
-// its working folder.
+// that this program was built from. If that is gone, or unknown as with -trimpath, it is the clone that contains the
+// program or its working folder.
 func Find(dir string) (string, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {

@@ -97,7 +97,8 @@ func TestProcessesShareNoState(t *testing.T) {
 			"count/count.go":        "package count\n\nvar last int\n\nfunc Next() int { last++; return last }\n"}},
 		"a token for each process": {folder: "lock", files: map[string]string{"go.mod": module,
 			"lock/lock.go": lockWithToken("", "own"), "lock/own.go": "package lock\n\nimport \"crypto/rand\"\n\nvar own string\n\nfunc init() { own = rand.Text() }\n"}},
-		"the process ID, and a byte-order mark": {files: map[string]string{"lock.go": lockWithToken(`"os"`, "os.Getpid()"),
+		"the process ID, testing.Testing, and a byte-order mark": {files: map[string]string{"lock.go": lockWithToken(`"os"`, "os.Getpid()"),
+			"mode.go":  "package lock\n\nimport \"testing\"\n\nfunc init() { if !testing.Testing() { panic(\"production\") } }\n",
 			"write.go": "\ufeffpackage lock\n\nimport \"os\"\n\nfunc init() { _ = os.WriteFile(\"lock.pid\", nil, 0o600) }\n"}},
 	} {
 		t.Run(name, func(t *testing.T) {
