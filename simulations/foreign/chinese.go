@@ -10,6 +10,7 @@ const (
 
 // Why a lock cannot be built. Messages of the compiler and of the go command stay as they are.
 var _ = translate.Add(translate.Table{
+	"Go cannot download a module; check the network and GOPROXY: %s": "Go 无法下载模块，请检查网络和 GOPROXY：$1",
 	"there is no folder %s":                                             "没有目录 $1",
 	"%s is a file; LOCK must be the folder of a package":                "$1 是文件，LOCK 必须是 package 所在的目录",
 	"%s cannot be read":                                                 "无法读取 $1",

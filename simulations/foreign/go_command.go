@@ -21,7 +21,7 @@ func (env *buildEnv) goCommand(ctx context.Context, args ...string) ([]byte, err
 	if err := env.writeOverlay(); err != nil {
 		return nil, err
 	}
-	var log buildLog
+	log := buildLog{ofLock: args[0] == "build"}
 	defer log.follow(ctx, func(ctx context.Context) []string { return env.stale(ctx, args[1:]) })()
 	command := env.command(ctx, args)
 	command.Stderr = &log
@@ -80,6 +80,9 @@ func (env *buildEnv) writeOverlay() error {
 // compilerRefusal makes a Refusal of the output of the go command. Its first line is the sentence, and its
 // paths are relative to the lab's folder.
 func (env *buildEnv) compilerRefusal(output string) error {
+	if err := downloadRefusal(output); err != nil {
+		return err
+	}
 	output = goCommandLine.ReplaceAllString(output, "")
 	output = strings.TrimSpace(filePath.ReplaceAllStringFunc(output, func(path string) string {
 		if !filepath.IsAbs(path) {
@@ -94,7 +97,18 @@ func (env *buildEnv) compilerRefusal(output string) error {
 	return &Refusal{Sentence: first, Compiler: output}
 }
 
+// downloadRefusal returns a *Refusal if an error of the go command says that it could not download a required module.
+// That is not the fault of the lock, unlike an import that no module provides.
+func downloadRefusal(text string) error {
+	cause := failedDownload.FindString(text)
+	if cause == "" || strings.Contains(text, "cannot find module providing") {
+		return nil
+	}
+	return refuse("Go cannot download a module; check the network and GOPROXY:", cause)
+}
+
 var (
-	goCommandLine = regexp.MustCompile(`(?m)^(# |go: (downloading|finding|errors parsing) ).*\n?`) // not from the compiler
-	filePath      = regexp.MustCompile(`(?m)^\S+\.(go|mod)\b`)
+	failedDownload = regexp.MustCompile(`(\S+@v\S+: )?(module lookup disabled|(reading |read "|Get ")\w+://).*`)
+	goCommandLine  = regexp.MustCompile(`(?m)^(# |go: (downloading|finding|errors parsing) ).*\n?`) // not from the compiler
+	filePath       = regexp.MustCompile(`(?m)^\S+\.(go|mod)\b`)
 )

@@ -160,6 +160,9 @@ func (env *buildEnv) list(ctx context.Context, args ...string) (all []*listedPac
 	for decoder := json.NewDecoder(bytes.NewReader(output)); err == nil && decoder.More(); {
 		next := new(listedPackage)
 		err = decoder.Decode(next)
+		if err == nil && next.Error != nil {
+			err = downloadRefusal(next.Error.Err)
+		}
 		all = append(all, next)
 	}
 	return all, err

@@ -13,6 +13,7 @@ type Progress struct {
 	Module string // that is being downloaded; "": packages are being compiled
 	Number int    // of that module or of the latest package, from 1
 	Total  int    // packages to compile; the number of modules is unknown
+	OfLock bool   // the packages are those of the lock, which follow those of the judge
 }
 
 type progressKey struct{}
@@ -28,6 +29,8 @@ const quickBuild = 2 * time.Second
 
 // buildLog receives the standard error of a go command. With -v, that names each package that it compiles.
 type buildLog struct {
+	ofLock bool // see Progress
+
 	mu   sync.Mutex
 	text strings.Builder
 }
@@ -63,7 +66,7 @@ func (l *buildLog) progress(stale func() []string) Progress {
 		for _, line := range started {
 			all[line[1]] = true
 		}
-		return Progress{Number: len(started), Total: len(all)}
+		return Progress{Number: len(started), Total: len(all), OfLock: l.ofLock}
 	}
 	if modules := downloadLine.FindAllStringSubmatch(l.String(), -1); modules != nil {
 		return Progress{Module: modules[len(modules)-1][1], Number: len(modules)}

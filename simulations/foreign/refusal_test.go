@@ -2,6 +2,8 @@ package foreign
 
 import (
 	"maps"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -125,5 +127,27 @@ func TestRefusals(t *testing.T) {
 				require.NotEqual(t, refusal.Sentence, translate.InChinese(refusal.Sentence), "missing in chinese.go")
 			}
 		})
+	}
+}
+
+func TestFailedDownloadIsNoCompilerError(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	disconnects := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
+	defer disconnects.Close()
+	empty := httptest.NewServer(http.NotFoundHandler())
+	defer empty.Close()
+	t.Setenv("GOMODCACHE", t.TempDir())
+	t.Setenv("GONOPROXY", "none")
+	for _, proxy := range []string{"off", disconnects.URL, empty.URL} {
+		t.Setenv("GOPROXY", proxy)
+		for _, module := range []string{"", "module shop\n\ngo 1.16\n\nrequire example.com/other v1.0.0\n"} {
+			_, err := Lock{Root: root, Folder: lockFolder(t, map[string]string{"go.mod": module})}.Build(t.Context(), t.TempDir())
+			refusal := new(Refusal)
+			require.ErrorAs(t, err, &refusal)
+			require.Empty(t, refusal.Compiler, proxy)
+			require.Contains(t, translate.InChinese(refusal.Sentence), "无法下载模块", proxy)
+		}
 	}
 }

@@ -67,6 +67,7 @@ var _ = translate.Add(translate.Table{
 	"The answer is short. The lock of the stage does more: %s": "答案很短，第 5 阶段的锁功能更多：$1",
 	downloading:                "正在下载第 $1 个模块：$2",
 	compiling:                  "正在编译：第 $1 个包，共 $2 个",
+	compilingLock:              "正在编译这把锁：第 $1 个包，共 $2 个",
 	userlock.BuildStep:         "正在编译这把锁",
 	"the contract":             "基本规则",
 	"the rest of the contract": "其余的基本规则",

@@ -36,8 +36,9 @@ func (l *Lab) showProgress(format string, args ...any) {
 }
 
 const (
-	downloading = "Downloading module %d: %s"
-	compiling   = "Compiling package %d of %d"
+	downloading   = "Downloading module %d: %s"
+	compiling     = "Compiling package %d of %d"
+	compilingLock = "Compiling the lock: package %d of %d"
 
 	noticeInterval = 8 * time.Second
 )
@@ -54,6 +55,8 @@ func (l *Lab) buildReporter() func(foreign.Progress) {
 		text := fmt.Sprintf(compiling, p.Number, p.Total)
 		if p.Module != "" {
 			text = fmt.Sprintf(downloading, p.Number, p.Module)
+		} else if p.OfLock {
+			text = fmt.Sprintf(compilingLock, p.Number, p.Total)
 		}
 		switch {
 		case p.Number == 0:

@@ -3,20 +3,41 @@
 # With -test, that includes the imports of their tests. Errors are left to the caller's go build or go test, which finds
 # them again.
 case $LAB_LANG in
-zh*) download='正在下载第 %s 个模块：%s' compile='正在编译：第 %s 个包，共 %s 个' ;;
-*) download='Downloading module %s: %s' compile='Compiling package %s of %s' ;;
+zh*)
+	download='正在下载：第 %s 个模块，共 %s 个' compile='正在编译：第 %s 个包，共 %s 个'
+	advice='有模块下载失败。请检查网络和 GOPROXY，见 simulations/docs/workshop.zh-CN.md。'
+	;;
+*)
+	download='Downloading module %s of %s' compile='Compiling package %s of %s'
+	advice='A download has failed. For help, see simulations/docs/workshop.md.'
+	;;
 esac
 
-# show FORMAT COUNT TEXT replaces the line on a terminal, and adds one elsewhere.
+# show FORMAT COUNT TOTAL replaces the line on a terminal, and adds one elsewhere.
 show() {
-	if [ -t 2 ]; then printf "\r\033[K\033[?7l$1\033[?7h" "$2" "$3" >&2; else printf "$1\n" "$2" "$3" >&2; fi
+	if [ -t 2 ]; then printf "\r\033[K$1" "$2" "$3" >&2; else printf "$1\n" "$2" "$3" >&2; fi
+}
+
+clear_line() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
+trap 'clear_line; trap - INT; kill -INT $$' INT
+
+# missing counts the modules in go.mod that are not downloaded yet.
+missing() {
+	cache=$(go env GOMODCACHE)
+	tr -d '\r' < go.mod | awk '$1 ~ /\./ && $2 ~ /^v/ { print $1 "@" $2 }' | while read -r module; do
+		[ -d "$cache/$module" ] || echo "$module"
+	done | grep -c .
 }
 
 # The modules of the tests are always downloaded, so that make test works offline after the first lesson.
-go list -deps -test "$@" 2>&1 > /dev/null | {
+total=$(missing)
+[ "$total" = 0 ] || { go list -deps -test "$@" 2>&1 > /dev/null || echo 'go: failed'; } | {
 	modules=0
-	while read -r _ action module; do
-		[ "$action" != downloading ] || { modules=$((modules + 1)); show "$download" "$modules" "$module"; }
+	while read -r _ action _; do
+		case $action in
+		downloading) [ "$modules" = "$total" ] || show "$download" $((modules += 1)) "$total" ;;
+		failed) [ "$(missing)" = 0 ] || { clear_line; echo "$advice" >&2; } ;;
+		esac
 	done
 }
 
@@ -33,4 +54,4 @@ set -- $stale
 		if [ -t 2 ] || [ $((($# - packages) % ($# / 8 + 1))) = 0 ]; then show "$compile" "$packages" $#; fi
 	done
 }
-[ ! -t 2 ] || printf '\r\033[K' >&2
+clear_line

@@ -4,6 +4,7 @@ package main
 
 import (
 	"crypto/rand"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -22,17 +23,22 @@ func TestFirstBuildDownloadsAllModules(t *testing.T) {
 	downloaded, err := exec.Command("go", "env", "GOMODCACHE").Output()
 	require.NoError(t, err)
 	empty := t.TempDir()
-	run := func(proxy, flags string, args ...string) {
+	run := func(proxy, flags string, args ...string) string {
 		command := exec.Command(args[0], args[1:]...)
 		command.Dir = "../.."
-		command.Env = append(os.Environ(), "GOMODCACHE="+empty, "GOPROXY="+proxy, "GOFLAGS=-modcacherw -buildvcs=false "+flags)
+		command.Env = append(os.Environ(), "LAB_LANG=", "GOMODCACHE="+empty, "GOPROXY="+proxy, "GOFLAGS=-modcacherw -buildvcs=false "+flags)
 		var stderr strings.Builder
 		command.Stderr = &stderr
 		require.NoError(t, command.Run(), "%s", &stderr)
+		return stderr.String()
 	}
 	const dryRun = "-n"
-	run("file://"+strings.TrimSpace(string(downloaded))+"/cache/download", dryRun,
+	require.Contains(t, run("off", dryRun, "sh", "simulations/locklab/compile.sh", "./simulations/locklab"), "A download has failed.")
+	printed := run("file://"+strings.TrimSpace(string(downloaded))+"/cache/download", dryRun,
 		"sh", "simulations/locklab/compile.sh", "./simulations/locklab")
+	modules := strings.Count(printed, "Downloading")
+	require.Contains(t, printed, fmt.Sprintf("Downloading module %d of %[1]d\n", modules))
+	require.NotContains(t, printed, "failed")
 	run("off", "", "sh", "-c", "go list -deps -test $(go list -e ./... | grep -v /exercise)")
 }
 
