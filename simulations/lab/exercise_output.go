@@ -11,6 +11,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -32,7 +33,7 @@ func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j us
 		text.WriteString("\nThe judge has no result: " + j.Reason + ".\n")
 	case j.Crash != "":
 		sentence, stack, _ := strings.Cut(j.Crash, "\n")
-		text.WriteString("\n" + sentence + "\n")
+		text.WriteString("\n" + translatePhrase(sentence) + "\n")
 		if rule := j.Last().Rule; rule != "" {
 			text.WriteString("\nThe rule that was checked: " + rule + "\n")
 		}
@@ -148,4 +149,14 @@ func firstLines(text string, n int) (kept string) {
 		kept += line + "\n"
 	}
 	return kept
+}
+
+// translatePhrase translates a sentence that was made of a phrase, such as "the lock panics at …". It returns others
+// unchanged.
+func translatePhrase(sentence string) string {
+	phrase := strings.TrimSuffix(strings.Replace(sentence, "The ", "the ", 1), ".")
+	if translated := translate.Text(phrase); translated != phrase && translate.Text(sentence) == sentence {
+		return translated + "。"
+	}
+	return sentence
 }

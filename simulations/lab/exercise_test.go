@@ -18,6 +18,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/excerpt"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
 )
 
@@ -226,5 +228,18 @@ func TestStartersMatchPreviousStage(t *testing.T) {
 		for _, line := range excerpt.Diff(excerpt.Lines(before), excerpt.Lines(after)) {
 			require.Regexp(t, `^  |^..(package .*)?\n$|^(`+differs+`)`, line, "exercise %d", e.Number)
 		}
+	}
+}
+
+func TestCrashOfAnExerciseIsTranslated(t *testing.T) {
+	translate.Use("zh")
+	t.Cleanup(func() { translate.Use("") })
+	for _, crash := range []string{
+		"The lock panics at lock.go:4: no.", "The lock never returns from lock.go:4.", "The lock loops without end at lock.go:4.",
+		"The lock leaves a goroutine behind, started at lock.go:4.", "The lock uses more and more memory at lock.go:4.",
+	} {
+		text := newLab(t).exerciseResult(workshop.Exercises()[0], workshop.Request{}, userlock.Judged{Crash: crash}, false)
+		require.Contains(t, text, "lock.go:4")
+		require.NotContains(t, text, "he lock")
 	}
 }
