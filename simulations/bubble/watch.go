@@ -82,13 +82,18 @@ func waitsForReply(g stacktrace.Goroutine) bool {
 	return inLock && !waitsForMutex(g) && strings.Contains(g.Text, "\n"+clientLibrary)
 }
 
+// waitsForProgram reports whether the goroutine calls a lock in another language, which has its own time limits.
+func waitsForProgram(g stacktrace.Goroutine) bool {
+	return strings.Contains(g.Text, "\n"+labFolder+"/external.(")
+}
+
 // busyProblem explains a bubble in which a goroutine of the lock has been busy for too long. computed tells whether
 // this is also true of one that computes.
 func busyProblem(all []stacktrace.Goroutine, computed bool) *Problem {
 	for _, g := range all {
 		at, inLock := lockFrame(g.Frames)
 		switch {
-		case !inLock || blocked(g):
+		case !inLock || blocked(g) || waitsForProgram(g):
 		case strings.HasPrefix(g.State, "run"): // running, runnable
 			if computed {
 				return &Problem{Fault: true, Text: fmt.Sprintf("the lock loops without end at %s", at)}

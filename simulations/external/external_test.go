@@ -5,10 +5,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/explorer"
 )
 
@@ -84,4 +87,17 @@ func TestNode(t *testing.T) {
 	}
 	requireTool(t, "Node.js with node-redis (npm install redis)", "sh", "-c", "cd "+folder+" && node -e 'import(\"redis\")'")
 	requireLikeGo(t, "node adapter.mjs", copyTo(t, folder, "adapter.mjs", "testdata/lock.mjs"), explorer.Bounds{})
+}
+
+// A program has its own time limits, which are longer than that of a bubble, also if a lock in Go calls it.
+func TestSlowProgramInsideOfAnotherLock(t *testing.T) {
+	requireTool(t, "Python with redis-py (pip install redis)", "python3", "-c", "import redis")
+	t.Parallel()
+	p := New("sleep 7; UNLOCK=script python3 adapter.py", copyTo(t, t.TempDir(), "adapter.py", "testdata/lock.py"))
+	defer p.Close()
+	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+		acquired, err := p.Subject().New(connect(), "order").TryLock(t.Context(), time.Second)
+		require.NoError(t, err)
+		require.True(t, acquired)
+	})
 }
