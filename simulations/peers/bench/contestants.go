@@ -130,6 +130,7 @@ func (p *process) rueidis() *peers.Rueidislock {
 				return p.wire.dial(ctx, "tcp", addr)
 			},
 		}, "")
+		p.locker.Options.TryNextAfter = 3 * time.Second // with the default, a reply that takes 20 ms fails the measurement
 	}
 	return p.locker
 }
