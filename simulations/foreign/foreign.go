@@ -6,7 +6,7 @@
 //   - other_client.go refuses locks for other Redis clients.
 //   - entrypoint.go finds the function New or Subject.
 //   - state.go finds the package variables that can differ between processes.
-//   - rebuild.go writes a package for one process, with reinit.go, stand_in.go and source.go.
+//   - rebuild.go writes a package for one process, with reinit.go, stand_in.go, paths.go and source.go.
 //   - program.go writes and builds the program.
 //   - together.go builds one program for several locks.
 //

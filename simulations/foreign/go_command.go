@@ -83,7 +83,7 @@ func (env *buildEnv) compilerRefusal(output string) error {
 	if err := downloadRefusal(output); err != nil {
 		return err
 	}
-	output = goCommandLine.ReplaceAllString(output, "")
+	output = goCommandLine.ReplaceAllString(env.RealPaths(output), "")
 	output = strings.TrimSpace(filePath.ReplaceAllStringFunc(output, func(path string) string {
 		if !filepath.IsAbs(path) {
 			path = filepath.Join(env.Folder, path)

@@ -42,6 +42,7 @@ func (env *buildEnv) rebuild(p *packages, c *rebuiltPackage, process byte) error
 		if err != nil {
 			return err
 		}
+		path = env.recordedPath(c.types, path)
 		source := &source{original: string(text), set: p.set}
 		appended := c.editFile(p, source, i, process)
 		for _, init := range initializers {

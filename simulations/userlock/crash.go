@@ -16,6 +16,7 @@ import (
 // says in one sentence how the lock ended it, and where; or reason says why the lock cannot be judged.
 // printed is the output before that.
 func (p *program) explainExit(output string) (printed, reason, crash string) {
+	output = p.lock.RealPaths(output)
 	if before, after, refused := strings.Cut(output, "\n"+standin.Refused); refused {
 		reason, _, _ = strings.Cut(after, "\n")
 		return before, reason, ""
