@@ -59,6 +59,9 @@ func TestExploreHolds(t *testing.T) {
 }
 
 func TestReductionsChangeNoResult(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	all := simulations.Stages()
 	requireSameWithoutReductions(t, all[0], Bounds{})
 	requireSameWithoutReductions(t, all[1], Bounds{})

@@ -20,6 +20,9 @@ var growthRow = regexp.MustCompile(`(?m)^\| ([3-5]) \| ([2-4]) \| (.*) \|$`)
 // The pages have a copy of what make growth prints, because it takes minutes. This test repeats the explorations that take
 // less than a second.
 func TestGrowthTablesAreUpToDate(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	const quick = 1000 // states
 	rows, repeated := growthRows(t, "explorer.md"), 0
 	require.Len(t, rows, 9)
