@@ -25,6 +25,6 @@ func TestCompilerErrorHasTheRealPath(t *testing.T) {
 		t.Skip("slow")
 	}
 	files := map[string][]byte{"lock.go": []byte(plainLock + "\n//go:noinline\nvar x int\n")}
-	_, err := Lock{Root: root, Folder: root + "/stage1_setnx", Files: files}.Build(t.Context(), t.TempDir())
-	require.Regexp(t, `^stage1_setnx/lock.go:\d+.*misplaced compiler directive`, err)
+	_, err := Lock{Root: root, Folder: root + "/stage1_setnx/exercise", Files: files}.Build(t.Context(), t.TempDir())
+	require.Regexp(t, `^stage1_setnx/exercise/lock.go:\d+.*misplaced compiler directive`, err)
 }
