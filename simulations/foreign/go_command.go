@@ -1,6 +1,7 @@
 package foreign
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -29,7 +30,7 @@ func (env *buildEnv) goCommand(ctx context.Context, args ...string) ([]byte, err
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	} else if exit := new(exec.ExitError); errors.As(err, &exit) {
-		return nil, env.compilerRefusal(log.messages() + string(output))
+		return nil, cmp.Or(downloadRefusal(log.messages()), env.compilerRefusal(log.messages()+string(output)))
 	}
 	return output, err
 }
@@ -80,9 +81,6 @@ func (env *buildEnv) writeOverlay() error {
 // compilerRefusal makes a Refusal of the output of the go command. Its first line is the sentence, and its
 // paths are relative to the lab's folder.
 func (env *buildEnv) compilerRefusal(output string) error {
-	if err := downloadRefusal(output); err != nil {
-		return err
-	}
 	output = goCommandLine.ReplaceAllString(env.RealPaths(output), "")
 	output = strings.TrimSpace(filePath.ReplaceAllStringFunc(output, func(path string) string {
 		if !filepath.IsAbs(path) {

@@ -138,7 +138,8 @@ func (env *buildEnv) listLock(ctx context.Context, judge *judgePackages) ([]*lis
 	return env.list(ctx, "-deps", ".")
 }
 
-// importsOnly reports whether the judge has all imports of a package, and none of them may be forbidden.
+// importsOnly reports whether the judge has all imports of a package. Internal packages do not count, because only
+// go list -deps reports that importing them is forbidden.
 func (env *buildEnv) importsOnly(p *listedPackage, judge *judgePackages) bool {
 	for _, name := range p.GoFiles {
 		file, err := parser.ParseFile(token.NewFileSet(), env.actualPath(filepath.Join(p.Dir, name)), nil, parser.ImportsOnly)

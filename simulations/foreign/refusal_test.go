@@ -109,11 +109,12 @@ func TestRefusals(t *testing.T) {
 		"cgo":              {files: map[string]string{"c.go": "package lock\n\nimport \"C\"\n"}, want: "theirs uses cgo"},
 		"an import cycle": {files: map[string]string{"go.mod": "module circle\n\ngo 1.26.0\n", "in/in.go": "package in\n\nimport _ \"circle\"\n",
 			"more.go": "package lock\n\nimport _ \"circle/in\"\n"}, want: "import cycle not allowed"},
-		"a missing module":    {files: map[string]string{"more.go": "package lock\n\nimport _ \"example.com/none/such\"\n"}, want: "theirs/more.go:3:8: cannot find module providing package example.com/none/such"},
-		"a missing package":   {files: map[string]string{"more.go": "package lock\n\nimport _ \"nonesuch\"\n"}, want: "theirs/more.go:3:8: package nonesuch is not in std"},
-		"an internal package": {files: map[string]string{"more.go": "package lock\n\nimport _ \"github.com/redis/go-redis/v9/internal\"\n"}, want: "theirs/more.go:3:8: use of internal package"},
-		"a newer Go":          {files: map[string]string{"go.mod": "module newer\n\ngo 1.99\n"}, want: "the lock needs Go 1.99, but this is go1."},
-		"an invalid go.mod":   {files: map[string]string{"go.mod": "modul x\n"}, want: "theirs/go.mod:1: unknown directive: modul"},
+		"a missing module":        {files: map[string]string{"more.go": "package lock\n\nimport _ \"example.com/none/such\"\n"}, want: "theirs/more.go:3:8: cannot find module providing package example.com/none/such"},
+		"a missing package":       {files: map[string]string{"more.go": "package lock\n\nimport _ \"nonesuch\"\n"}, want: "theirs/more.go:3:8: package nonesuch is not in std"},
+		"an internal package":     {files: map[string]string{"more.go": "package lock\n\nimport _ \"github.com/redis/go-redis/v9/internal\"\n"}, want: "theirs/more.go:3:8: use of internal package"},
+		"a type error with a URL": {files: map[string]string{"more.go": "package lock\n\nvar _ int = \"reading file://x\"\n"}, want: "theirs/more.go:3:13: cannot use"},
+		"a newer Go":              {files: map[string]string{"go.mod": "module newer\n\ngo 1.99\n"}, want: "the lock needs Go 1.99, but this is go1."},
+		"an invalid go.mod":       {files: map[string]string{"go.mod": "modul x\n"}, want: "theirs/go.mod:1: unknown directive: modul"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := lockFolder(t, test.files)

@@ -159,7 +159,7 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 	switch {
 	case r.Remaining == 0:
 	case end.ExitCode() < 0: // killed, though not by the judge
-		j.Printed, j.Reason = output, "the system ended the judge's process ("+end.String()+"); is there enough memory?"
+		j.Reason = "the system ended the judge's process (" + end.String() + "); is there enough memory?"
 	default:
 		j.Printed, j.Reason, j.Crash = p.explainExit(output)
 	}
