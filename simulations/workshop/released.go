@@ -2,10 +2,9 @@ package workshop
 
 import (
 	"bytes"
+	"embed"
 	"os"
-	"path/filepath"
 	"regexp"
-	"strings"
 
 	"redislocklab/simulations/userlock"
 )
@@ -16,8 +15,10 @@ import (
 // releasedFiles has the files that such a lock.go needs.
 var releasedFiles = []string{"wait.go", "lock.lua", "unlock.lua"}
 
-// releasedNames has the names that lock.go defines or calls, as the first release had them.
-var releasedNames = strings.NewReplacer("attemptAsync", "beside", "l.request(", "l.ask(", "lastErr", "trouble")
+// frozen has their text. It must not follow changes of stage 4, because the reader's lock.go does not either.
+//
+//go:embed released/*.frozen
+var frozen embed.FS
 
 var definesBeside = regexp.MustCompile(`(?m)^func \(.*\) beside\(`)
 
@@ -35,11 +36,11 @@ func (e Exercise) restoreReleased(root string, files userlock.Files) error {
 		if files[name] != nil {
 			continue
 		}
-		text, err := readText(filepath.Join(root, "stage4_blocking", name))
+		text, err := frozen.ReadFile("released/" + name + ".frozen")
 		if err != nil {
 			return err
 		}
-		files[name] = []byte(releasedNames.Replace(string(inExercise(text))))
+		files[name] = text
 		if err := os.WriteFile(e.path(root, name), files[name], 0o644); err != nil {
 			return err
 		}

@@ -130,10 +130,9 @@ func TestAnswersOfTheFirstRelease(t *testing.T) {
 	require.True(t, judged.Done(), "%s%s%+v", judged.Compiler, judged.Crash, judged.Last())
 }
 
-// copyWith returns a copy of the repository that has only the exercise, with the given files, and stage 4.
+// copyWith returns a copy of the repository that has only the exercise, with the given files.
 func copyWith(t *testing.T, e Exercise, files userlock.Files) (copied string) {
 	copied = t.TempDir()
-	require.NoError(t, os.CopyFS(filepath.Join(copied, "stage4_blocking"), os.DirFS(filepath.Join(root, "stage4_blocking"))))
 	starter, err := e.Starter(root)
 	require.NoError(t, err)
 	require.NoError(t, os.MkdirAll(e.path(copied, ""), 0o700))
