@@ -166,7 +166,7 @@ stage%: lab
 	@$(LAB) lesson "$*" "$$SHOW"
 
 diff%: lab
-	@$(LAB) diff "$*"
+	@$(LAB) diff "$*" "$$SHOW"
 
 exercise%: lab
 	@$(LAB) exercise "$*" "$$RACE$$SCHEDULE"

@@ -9,7 +9,7 @@ import (
 
 // A process crashes during TryLock. A lock that sends two commands, one for the key and one for its
 // TTL, leaves a key that never expires if the process crashes between them: nobody can acquire the
-// lock again. One SET with NX and PX prevents that.
+// lock again. One SET with NX and a TTL prevents that.
 var crashBeforeExpire = world.Scenario{
 	Name:  "crash-before-expire",
 	What:  "the process crashes between two commands of TryLock, or after the last",

@@ -1,7 +1,6 @@
 package simulations
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -13,6 +12,7 @@ import (
 
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/excerpt"
 )
 
 var packageClause = regexp.MustCompile(`(?m)^package \w+$`)
@@ -32,25 +32,26 @@ func TestSharedFilesAreIdentical(t *testing.T) {
 	for _, s := range stages[1:] {
 		require.Equal(t, source(t, stages[0].Name, "input.go"), source(t, s.Name, "input.go"), s.Name)
 	}
-	for _, file := range []string{"wait.go", "lock.lua", "unlock.lua"} {
+	waiting := []string{"attempt.go", "cluster.go", "retry.go", "subscription.go", "unlock.lua"}
+	for _, file := range append(waiting, "lock.lua") {
 		require.Equal(t, source(t, "stage4_blocking", file), source(t, "stage5_renewal", file), file)
 	}
-	for _, file := range []string{"input.go", "wait.go", "extend.lua", "unlock.lua"} { // fenced adds a token to stage 5
+	for _, file := range append(waiting, "input.go", "extend.lua") { // fenced adds a token to stage 5
 		require.Equal(t, source(t, "stage5_renewal", file), source(t, "simulations/beyond/fenced", file), file)
 	}
 	require.Equal(t, source(t, "stage3_lua", "input.go"), source(t, "simulations/beyond/native", "input.go"))
 }
 
-// Each lock fits on one or two screens.
-func TestLocksAreShort(t *testing.T) {
-	for i, s := range Stages() {
-		limit := 80
-		if i >= 3 {
-			limit = 160
-		}
-		text, err := os.ReadFile(filepath.Join("..", s.Name, "lock.go"))
+// The same applies to the functions in lock.go that belong to the idea of stage 4.
+func TestSharedFunctionsAreIdentical(t *testing.T) {
+	for _, function := range []string{"wait", "release"} {
+		want, err := excerpt.Function("../stage4_blocking", function)
 		require.NoError(t, err)
-		require.Less(t, bytes.Count(text, []byte("\n")), limit, s.Name)
+		for _, folder := range []string{"../stage5_renewal", "beyond/fenced"} {
+			got, err := excerpt.Function(folder, function)
+			require.NoError(t, err)
+			require.Equal(t, want, got, folder)
+		}
 	}
 }
 

@@ -22,6 +22,28 @@ type Lock struct {
 	token  string     // of this acquisition; empty when not held
 }
 
+// acquire creates the key with our token and its lease, unless the key exists.
+func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
+	if errors.Is(err, redis.Nil) { // the key was free
+		return true, nil
+	}
+	return owner == token, err // the key has our token if the client sent SET twice
+}
+
+// release deletes the key if it had our token a moment ago.
+func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+	owner, err := l.client.Get(ctx, key(l.name)).Result()
+	if errors.Is(err, redis.Nil) { // the key is gone
+		return 0, nil
+	}
+	if err != nil || owner != token {
+		return 0, err
+	}
+	// Stage 3 fixes this: our lease can end here, and another process can acquire the lock.
+	return l.client.Del(ctx, key(l.name)).Result()
+}
+
 // New returns a Lock that is not held. TryLock reports invalid arguments.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
@@ -42,11 +64,14 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		return false, err
 	}
 	token := rand.Text()
-	before, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) || before == token { // the key was free, or the client sent SET twice
-		l.token, err = token, nil
+	taken, err := l.acquire(ctx, token, ttl)
+	if err != nil {
+		return false, explain(err)
 	}
-	return l.token != "", explain(err)
+	if taken {
+		l.token = token
+	}
+	return taken, nil
 }
 
 // Unlock deletes the key if it has our token, and returns ErrNotHeld otherwise.
@@ -63,12 +88,8 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if err := checkContext(ctx); err != nil {
 		return err
 	}
-	deleted := int64(0)
-	owner, err := l.client.Get(ctx, key(l.name)).Result()
-	if owner == l.token {
-		deleted, err = l.client.Del(ctx, key(l.name)).Result()
-	}
-	if err != nil && !errors.Is(err, redis.Nil) {
+	deleted, err := l.release(ctx, l.token)
+	if err != nil {
 		return err
 	}
 	l.token = ""

@@ -1,24 +1,19 @@
 // Package blocking is stage 4: Lock waits for the lock, until its context ends (article 3).
+//
+// The idea is the loop in wait. Each detail has its own file: the wake-up (subscription.go),
+// the time of the next request (retry.go), a context that ends during a command (attempt.go),
+// and a Cluster that moves the keys (cluster.go).
 package blocking
 
 import (
 	"context"
 	"crypto/rand"
-	_ "embed"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 )
-
-//go:embed lock.lua
-var lockSource string
-var lock = redis.NewScript(lockSource)
-
-//go:embed unlock.lua
-var unlockSource string
-var unlock = redis.NewScript(unlockSource)
 
 // Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
 // another call on it is running returns ErrBusy and sends nothing.
@@ -31,6 +26,49 @@ type Lock struct {
 	busy   sync.Mutex // locked while a call runs
 	lease  *lease     // acquired, or possibly acquired after an error
 	held   bool       // acquired for certain
+}
+
+// request returns 0 if the lock is ours now, and otherwise how long another still holds it.
+// With queue, it also joins the queue of waiters that Unlock wakes.
+func (l *Lock) request(ctx context.Context, lease *lease, queue bool) (left time.Duration, err error) {
+	ms, err := l.untilMoved(ctx, lease.ttl, func() *redis.Cmd {
+		// Stage 5 fixes this: the lease ends after one TTL, even if the holder is still working.
+		return lock.Run(ctx, l.client, l.lockKeys(), lease.token, lease.ttl.Milliseconds(), queue)
+	}).Int64()
+	return time.Duration(ms) * time.Millisecond, explain(err)
+}
+
+// release deletes the key if it is ours, leaves the queue, and stores a receipt, which lasts
+// as long as the client may send this again: one TTL, and at least a second.
+func (l *Lock) release(ctx context.Context, lease *lease) (deleted int64, err error) {
+	limit := max(lease.ttl, time.Second)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
+	defer cancel()
+	return l.untilMoved(ctx, limit, func() *redis.Cmd {
+		return unlock.Run(ctx, l.client, l.unlockKeys(lease), lease.token, limit.Milliseconds())
+	}).Int64()
+}
+
+// wait sends requests until the lock is ours. In between, it sleeps until a release wakes it,
+// until the holder's lease has ended (a crashed holder wakes no waiter), or until ctx ends.
+func (l *Lock) wait(ctx context.Context, lease *lease) (bool, error) {
+	wakeUps := l.newSubscription(lease)
+	defer wakeUps.close()
+	retry := retryPolicy{lease: lease}
+	for {
+		sent := time.Now()
+		left, err := l.request(ctx, lease, wakeUps.confirmed)
+		if err == nil && left == 0 {
+			return true, nil
+		}
+		due, err := retry.next(sent, wakeUps.confirmed, left, err)
+		if err != nil {
+			return false, err
+		}
+		if err := wakeUps.sleep(ctx, due); err != nil {
+			return false, err
+		}
+	}
 }
 
 // lease is one acquisition, from before the first attempt until the release.
@@ -51,6 +89,7 @@ func New(client redis.UniversalClient, name string) *Lock {
 // TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
 // process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis. After an error
 // of Redis the lock may be ours: call TryLock again to find out, or Unlock.
+// The second call never shortens a lease that the first one has acquired.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return l.acquire(ctx, ttl, l.try)
 }
@@ -81,7 +120,8 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	l.lease, l.held = nil, false
+	l.lease = nil
+	l.held = false
 	if deleted == 0 {
 		return ErrNotHeld
 	}
@@ -110,9 +150,4 @@ func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attempt) 
 	}
 	l.held = taken
 	return taken, err
-}
-
-func (l *Lock) try(ctx context.Context, lease *lease) (bool, error) {
-	left, err := l.request(ctx, lease, false)
-	return err == nil && left == 0, err
 }

@@ -6,7 +6,9 @@
 local owner = redis.call('GET', KEYS[1])
 if not owner or owner == ARGV[1] then -- ours already: an earlier reply was lost
   redis.call('LREM', KEYS[2], 0, ARGV[1]) -- first: if it fails, the lock is not acquired
-  redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+  if not owner or redis.call('PTTL', KEYS[1]) < tonumber(ARGV[2]) then -- a late request must not shorten our lease
+    redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+  end
   return 0
 end
 local left = redis.call('PTTL', KEYS[1])

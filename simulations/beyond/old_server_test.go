@@ -41,6 +41,12 @@ func TestOldServer(t *testing.T) {
 			client := redis.NewClient(&redis.Options{Addr: s.Addr()})
 			defer client.Close()
 			a, b := subject.New(client, "order"), subject.New(client, "order")
+			if i == 0 { // stage 1 needs no recent command
+				require.True(t, contract.Takes(t, a, time.Minute))
+				require.False(t, contract.Takes(t, b, time.Minute))
+				require.NoError(t, a.Unlock(t.Context()))
+				return
+			}
 			if i < 3 {
 				_, err := a.TryLock(t.Context(), time.Minute)
 				require.ErrorContains(t, err, "SET with NX and GET needs Redis 7.0")

@@ -11,9 +11,12 @@ var table = []Command{
 			{Args: []string{"1", "change"}, Note: "read only its second part, the solution"},
 		},
 	}, {
-		Group: "Lessons", Name: "diff", Target: "diff%", Args: []Arg{inTarget}, Required: 1,
-		Source:   AnySource,
-		Examples: []Example{{Args: []string{"2"}, Help: "show what stage 2 changes"}},
+		Group: "Lessons", Name: "diff", Target: "diff%", Args: []Arg{inTarget, "SHOW"}, Required: 1,
+		Source: AnySource,
+		Examples: []Example{
+			{Args: []string{"2"}, Help: "show what stage 2 changes"},
+			{Args: []string{"4", "all"}, Note: "show all changes, not only the idea"},
+		},
 	},
 
 	{

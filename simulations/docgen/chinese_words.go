@@ -37,7 +37,7 @@ var chineseWords = map[string]string{
 	// The comparison of the stages.
 	"stage":                            "阶段",
 	"Adds":                             "新增",
-	"one SET with NX and PX":           "一条带 NX 和 PX 的 SET",
+	"one SET with NX and a TTL":        "一条带 NX 和过期时间的 SET",
 	"an owner token":                   "唯一标识",
 	"a Lua script for the release":     "用 Lua 脚本解锁",
 	"waiting, with a time limit":       "限时等待",

@@ -37,7 +37,7 @@ var limits = []struct{ race, limit string }{
 
 // steps says for each stage what it adds to the previous one, and what it is suitable for.
 var steps = map[string]struct{ adds, suitableFor string }{
-	"stage1_setnx":       {"one SET with NX and PX", "lessons only"},
+	"stage1_setnx":       {"one SET with NX and a TTL", "lessons only"},
 	"stage2_owner_token": {"an owner token", "lessons only"},
 	"stage3_lua":         {"a Lua script for the release", "short work, without waiting"},
 	"stage4_blocking":    {"waiting, with a time limit", "short work, with waiting"},

@@ -10,7 +10,7 @@ import (
 	"redislocklab/simulations/markdown"
 )
 
-// code shows a file without comments, or a function in it ("wait.go:wait"), or only the lines of it that
+// code shows a file without comments, or a function in it ("lock.go:wait"), or only the lines of it that
 // contain the given texts.
 func (g *Generator) code(args []string) (string, error) {
 	place := args[0]

@@ -17,7 +17,7 @@ import (
 	"strings"
 )
 
-// Source returns the lines of a file without comments, or of one function in it: "wait.go:wait". The name
+// Source returns the lines of a file without comments, or of one function in it: "lock.go:wait". The name
 // is relative to root.
 func Source(root, place string) ([]string, error) {
 	file, function, _ := strings.Cut(place, ":")

@@ -29,7 +29,7 @@ var mutants = []mutant{
 		{"lock.go", "var unlockSource string\n", "var unlockSource string\nvar client = rand.Text()\n"},
 	}},
 	{"WATCH without MULTI", 3, judge.OwnerOnly, explorer.Bounds{}, []edit{
-		{"lock.go", "deleted, err := unlock.Run(ctx, l.client, []string{key(l.name)}, l.token).Int64()\n", `deleted := int64(0)
+		{"lock.go", "deleted, err := l.release(ctx, l.token)\n", `deleted := int64(0)
 	err := l.client.Watch(ctx, func(tx *redis.Tx) error {
 		owner, err := tx.Get(ctx, key(l.name)).Result()
 		if owner == l.token {
@@ -43,7 +43,7 @@ var mutants = []mutant{
 `},
 	}},
 	{"GET, compare, DEL", 3, judge.OwnerOnly, explorer.Bounds{}, []edit{
-		{"lock.go", "deleted, err := unlock.Run(ctx, l.client, []string{key(l.name)}, l.token).Int64()\n", `deleted := int64(0)
+		{"lock.go", "deleted, err := l.release(ctx, l.token)\n", `deleted := int64(0)
 	owner, err := l.client.Get(ctx, key(l.name)).Result()
 	if owner == l.token {
 		deleted, err = l.client.Del(ctx, key(l.name)).Result()
@@ -60,23 +60,23 @@ var mutants = []mutant{
 	}},
 	{"EXPIRE in a second command", 4, judge.NoOrphan, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"lock.lua", ", 'PX', ARGV[2])", ")"},
-		{"scripts.go", "return time.Duration(ms) * time.Millisecond, explain(err)", `if err == nil && ms == 0 {
+		{"lock.go", "return time.Duration(ms) * time.Millisecond, explain(err)", `if err == nil && ms == 0 {
 		err = l.client.PExpire(ctx, key(l.name), lease.ttl).Err()
 	}
 	return time.Duration(ms) * time.Millisecond, explain(err)`},
 	}},
 	{"a new token on a retry", 4, judge.NoOrphan, explorer.Bounds{Faults: 1}, []edit{
-		{"wait.go", "lease.lastErr.Store(&err)\n", "lease.lastErr.Store(&err)\n\t\t\tlease.token = rand.Text()\n"},
-		{"wait.go", "import (\n", "import (\n\t\"crypto/rand\"\n"},
+		{"retry.go", "p.lease.lastErr.Store(&err)\n", "p.lease.lastErr.Store(&err)\n\tp.lease.token = rand.Text()\n"},
+		{"retry.go", "import (\n", "import (\n\t\"crypto/rand\"\n"},
 	}},
 	{"a retry does not know its own key", 4, judge.NoOrphan, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"lock.lua", "if not owner or owner == ARGV[1] then", "if not owner then"},
 	}},
 	{"unlock on a context that is over", 4, judge.NoOrphan, explorer.Bounds{}, []edit{
-		{"scripts.go", "context.WithTimeout(context.WithoutCancel(ctx), ", "context.WithTimeout(ctx, "},
+		{"lock.go", "context.WithTimeout(context.WithoutCancel(ctx), ", "context.WithTimeout(ctx, "},
 	}},
 	{"won after giving up, and kept", 4, judge.NoOrphan, explorer.Bounds{}, []edit{
-		{"wait.go", "_, _ = l.release(ctx, lease) ", ""},
+		{"attempt.go", "_, _ = l.release(ctx, lease) ", ""},
 	}},
 
 	// Waiting.
@@ -84,13 +84,14 @@ var mutants = []mutant{
 		{"unlock.lua", "redis.pcall('PUBLISH', KEYS[1] .. ':' .. waiter, '')", "1"},
 	}},
 	{"a waiter does not ask again when it can hear", 4, judge.BoundedWait, explorer.Bounds{}, []edit{
-		{"wait.go", "var events <-chan any", "var events <-chan *redis.Message"},
-		{"wait.go", "events = wake.ChannelWithSubscriptions()", "events, queue = wake.Channel(), true"},
+		{"subscription.go", "events <-chan any", "events <-chan *redis.Message"},
+		{"subscription.go", "s.events = s.pubsub.ChannelWithSubscriptions()", "s.events, s.confirmed = s.pubsub.Channel(), true"},
+		{"retry.go", "if !queued {", "if false {"},
 	}},
 	{"in the queue before it can hear", 4, judge.BoundedWait, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
-		{"wait.go", "var queue bool        // only", "queue := true //"},
-		{"wait.go", "var events <-chan any", "var events <-chan *redis.Message"},
-		{"wait.go", "wake.ChannelWithSubscriptions()", "wake.Channel()"},
+		{"subscription.go", "&subscription{", "&subscription{confirmed: true, "},
+		{"subscription.go", "events <-chan any", "events <-chan *redis.Message"},
+		{"subscription.go", "ChannelWithSubscriptions()", "Channel()"},
 	}},
 	{"a wake-up for a waiter that died", 4, judge.BoundedWait, explorer.Bounds{Actors: 3, Expiries: -1, Faults: 1}, []edit{
 		{"unlock.lua", "if type(receivers) == 'number' and receivers > 0 then", "if receivers then"},
@@ -99,8 +100,8 @@ var mutants = []mutant{
 		{"lock.go", "l.acquire(ctx, ttl, l.wait)", "l.acquire(context.WithoutCancel(ctx), ttl, l.wait)"},
 	}},
 	{"a waiter sleeps from the reply on", 4, judge.BoundedWait, explorer.Bounds{Faults: 1}, []edit{
-		{"wait.go", "sent := time.Now() // left counts from here, even if the process is paused before the reply\n\t\tleft, err := l.request(ctx, lease, queue)",
-			"left, err := l.request(ctx, lease, queue)\n\t\tsent := time.Now()"},
+		{"lock.go", "retry.next(sent,", "retry.next(time.Now(),"},
+		{"lock.go", "\t\tsent := time.Now()\n", ""},
 	}},
 
 	// Renewal.
@@ -112,31 +113,31 @@ var mutants = []mutant{
 			"if redis.call('SET', KEYS[1], ARGV[1], 'XX', 'PX', ARGV[2]) then\n  return 1"},
 	}},
 	{"renewal never ends", 5, judge.NoOrphan, explorer.Bounds{}, []edit{
-		{"renew.go", "\tr.cancel(ErrNotHeld)\n\t<-r.done\n", ""},
-		{"renew.go", "func() { r.cancel(ErrLost) }", "func() {}"},
-		{"renew.go", "\t\t\t\tr.cancel(ErrLost)\n\t\t\tcase lease", "\t\t\tcase lease"},
+		{"renew.go", "\tw.cancel(ErrNotHeld)\n\tif w.start.Stop() {\n\t\tclose(w.done)\n\t}\n\t<-w.done\n", ""},
+		{"renew.go", "func() { w.cancel(ErrLost) }", "func() {}"},
+		{"renew.go", "\t\t\t\tw.cancel(ErrLost)\n\t\t\tcase lease", "\t\t\tcase lease"},
 		{"renew.go", "context.WithDeadline(ctx, validUntil)", "context.WithCancel(ctx)"},
 	}},
 	{"renewal adds to the old TTL", 5, judge.NoOrphan, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"extend.lua", "KEYS[1], ARGV[2])", "KEYS[1], redis.call('PTTL', KEYS[1]) + ARGV[2])"},
 	}},
 	{"renewal with PEXPIRE 0", 5, judge.BoundedWait, explorer.Bounds{}, []edit{
-		{"renew.go", "lease.ttl.Milliseconds()", "int64(lease.ttl.Hours())"},
+		{"lock.go", "lease.ttl.Milliseconds()).Bool()", "int64(lease.ttl.Hours())).Bool()"},
 	}},
 	{"a renewal that failed counts", 5, judge.Told, explorer.Bounds{Faults: 1}, []edit{
 		{"renew.go", "case reply.err != nil: // the next renewal may succeed before the lease expires", "case reply.err != nil:\n\t\t\t\texpiry.Reset(lease.ttl)"},
 	}},
 	{"a loss is told at the next renewal only", 5, judge.Told, explorer.Bounds{}, []edit{
-		{"renew.go", "func() { r.cancel(ErrLost) }", "func() {}"},
+		{"renew.go", "func() { w.cancel(ErrLost) }", "func() {}"},
 		{"renew.go", "context.WithDeadline(ctx, validUntil)", "context.WithTimeout(ctx, lease.ttl)"},
 	}},
 	{"validity from the reply on", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
-		{"scripts.go", "!lease.grant(sent)", "!lease.grant(time.Now())"},
-		{"scripts.go", "\tvar sent time.Time\n", ""},
-		{"scripts.go", "\t\tsent = time.Now()\n", ""},
+		{"lock.go", "!lease.grant(sent)", "!lease.grant(time.Now())"},
+		{"lock.go", "\tvar sent time.Time\n", ""},
+		{"lock.go", "\t\tsent = time.Now()\n", ""},
 	}},
 	{"a grant that came too late", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
-		{"scripts.go", "err = ErrLost // the reply took longer than the lease", ""},
+		{"lock.go", "err = ErrLost // the reply took longer than the lease", ""},
 	}},
 	{"the receipt counts once", 5, judge.Honest, explorer.Bounds{Expiries: -1, Faults: 1, Check: []judge.Invariant{judge.Honest}}, []edit{
 		{"unlock.lua", "return redis.call('EXISTS', KEYS[3])", "return redis.call('DEL', KEYS[3])"},

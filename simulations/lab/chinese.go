@@ -114,6 +114,7 @@ var _ = translate.Add(translate.Table{
 	"Next:    %s": "下一步：$1",
 	"Next: %s":    "下一步：$1",
 	"Your lock is the same as the answer, except for comments.":       "除了注释，你的锁和答案相同。",
+	"This is the idea. All changes, with comments: `%s`":              "以上是核心改动。查看全部改动和注释：`$1`",
 	"Your lock is as good as the answer: no race shows a difference.": "你的锁和答案一样好：所有故障场景的结果相同。",
 	"Your lock does not pass the exercise yet: %s shows why.":         "你的锁还没有通过练习，原因见 $1",
 	"Stage %s holds in %s, and your lock does not: %s":                "第 $1 阶段的锁能通过 $2，你的锁不能：$3",

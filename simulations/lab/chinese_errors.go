@@ -17,6 +17,7 @@ var _ = translate.Add(translate.Table{
 	"there is no exercise %s: they are 1 to %d":                          "没有练习 $1，只有 1 到 $2",
 	"there is no promise %s; PROMISES can contain these:":                "没有保证 $1；PROMISES 可以包括：",
 	"there is no SHOW=%s; SHOW=change shows the second part of a lesson": "没有 SHOW=$1；SHOW=change 显示一课的第二部分",
+	"there is no SHOW=%s; SHOW=all shows all changes of a stage":         "没有 SHOW=$1；SHOW=all 显示一个阶段的全部改动",
 	firstStage: "第 1 阶段是起点，可以与 simulations/articles/article2_setnx_expire.go 对比",
 
 	"STAGE is missing: STAGE=2 is stage 2": "缺少 STAGE，例如 STAGE=2 表示第 2 阶段",

@@ -114,7 +114,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	require.Contains(t, run(nil, "reset", "3"), "kept: stage3_lua/exercise/lock.go.yours1\n")
 	require.FileExists(t, filepath.Join(folder, "unlock.lua.yours1"))
 	require.NoFileExists(t, filepath.Join(folder, "unlock.lua"))
-	require.Contains(t, run(nil, "compare", "3"), "+   deleted, err := unlock.Run(")
+	require.Contains(t, run(nil, "compare", "3"), "+   return unlock.Run(")
 }
 
 // An answer with SetNX is correct. No lease ends before exercise 3, and the output says so.
@@ -127,9 +127,9 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte(answer), 0o644))
 	require.Equal(t, "Your lock is the same as the answer, except for comments.\n", lab.run(nil, "compare", "2"))
 
-	set := regexp.MustCompile(`(?s)before, err := .*?\.Text\(\)\n.*?\{`)
+	set := regexp.MustCompile(`(?s)owner, err := l.client.Do.*?\n}`)
 	require.Regexp(t, set, answer)
-	answer = set.ReplaceAllString(answer, "free, err := l.client.SetNX(ctx, key(l.name), token, ttl).Result()\nif free {")
+	answer = set.ReplaceAllString(answer, "return l.client.SetNX(ctx, key(l.name), token, ttl).Result()\n}")
 	require.NoError(t, os.WriteFile(file, []byte(answer), 0o644))
 	require.Contains(t, lab.run(nil, "exercise", "2"), "Not tried: a lease that ends while its holder is slow.")
 	text := lab.run(nil, "compare", "2")
@@ -208,7 +208,7 @@ func TestWatchJudgesEveryChange(t *testing.T) {
 func TestStartersMatchPreviousStage(t *testing.T) {
 	root := newLab(t).Root
 	for i, differs := range []string{
-		`\+.*(SETNX|PEXPIRE|!taken|return false, err|err == nil)|-.*("errors"|"SET"|redis.Nil|err = true, nil)`,
+		`\+.*(SETNX|PEXPIRE|!taken|return false, err|})|-.*SetNX`,
 		`package`,
 		`package`,
 		`\+.*WithoutCancel|-.*(checkContext|return err|})`,

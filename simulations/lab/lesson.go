@@ -1,17 +1,13 @@
 package lab
 
 import (
-	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
-	"redislocklab/simulations/excerpt"
-	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/translate"
@@ -85,40 +81,6 @@ func (l *Lab) beyond([]string) error {
 			fmt.Fprintln(l.Out)
 		}
 		if err := l.print(text); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-const firstStage = "stage 1 is the first: compare it with simulations/articles/article2_setnx_expire.go"
-
-// diff prints the changes from the stage before: args are the number of the stage.
-func (l *Lab) diff(args []string) error {
-	folder, err := l.stageFolder(args[0])
-	if err != nil {
-		return err
-	}
-	stages := simulations.Stages()
-	n := slices.IndexFunc(stages, func(s locks.Subject) bool { return s.Name == folder })
-	if n == 0 {
-		return errors.New(firstStage)
-	}
-	before := stages[n-1].Name
-	files, err := filepath.Glob(filepath.Join(l.Root, folder, "*.*"))
-	if err != nil {
-		return err
-	}
-	for _, file := range files {
-		name := filepath.Base(file)
-		if strings.HasSuffix(name, "_test.go") || strings.HasSuffix(name, ".md") || name == "input.go" {
-			continue
-		}
-		diff, err := excerpt.DiffFiles(l.Root, filepath.Join(before, name), filepath.Join(folder, name))
-		if err != nil {
-			return err
-		}
-		if err := l.print(markdown.Diff(diff)); err != nil {
 			return err
 		}
 	}

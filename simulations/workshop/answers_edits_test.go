@@ -34,7 +34,7 @@ var (
 	ownNoField = edit{"\tif !l.held {\n", "\tif l.token == \"\" {\n"}
 	ownImport  = edit{"\t\"context\"\n", "\t\"context\"\n\t\"crypto/rand\"\n"}
 	ownReset   = edit{"\tl.held = false\n", "\tl.token = \"\"\n"}
-	asksFirst  = edit{plainDelete, "hint 1"}
+	asksFirst  = edit{plainDelete, getCompareDel + returnError}
 )
 
 const (

@@ -17,10 +17,6 @@ var answers = []answer{
 `},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"errors\"\n"},
 	}},
-	{exercise: 1, name: "the third hint", edits: []edit{
-		{setnxAndExpire + "\treturn l.held, err\n", "hint 0"},
-		{"\t\"context\"\n", "\t\"context\"\n\t\"errors\"\n"},
-	}},
 	{exercise: 1, name: "a transaction", edits: []edit{
 		{setnxAndExpire, `var taken *redis.BoolCmd
 	_, err := l.client.TxPipelined(ctx, func(p redis.Pipeliner) error {
@@ -41,9 +37,6 @@ var answers = []answer{
 		{setnxAndExpire, "taken, err := l.client.Do(ctx, \"SET\", key(l.name), \"held\", \"NX\", \"EX\", ttl.Milliseconds()).Text()\n\tif err == redis.Nil {\n\t\terr = nil\n\t}\n\tl.held = taken == \"OK\"\n"},
 	}},
 
-	{exercise: 2, name: "the third hint of 2", edits: []edit{
-		ownToken, ownField, ownNoField, ownImport, ownReset, {setHeld, "hint 0"}, asksFirst,
-	}},
 	{exercise: 2, name: "SetNX with a token that is not kept", edits: []edit{
 		ownToken, ownField, ownNoField, ownImport, ownReset, asksFirst,
 		{setHeld, "taken, err := l.client.SetNX(ctx, key(l.name), rand.Text(), ttl).Result()\n\tif taken {\n\t\tl.token = \"?\"\n\t}\n\treturn taken, err\n"},
@@ -93,13 +86,6 @@ var answers = []answer{
 	{exercise: 3, name: "a constant token", breaks: "the contract", rule: "TryLock returns false", edits: []edit{
 		{"token := rand.Text()", "token := \"mine\""},
 		{"\t\"crypto/rand\"\n", ""},
-	}},
-	{exercise: 3, name: "the third hint of 3", edits: []edit{
-		{"new unlock.lua", "hint 0"},
-		{"// Lock is the lock at", "hint 1\n\n// Lock is the lock at"},
-		{"\t\"errors\"\n", "\t_ \"embed\"\n"},
-		{getCompareDel + "\tif err != nil && !errors.Is(err, redis.Nil) {\n\t\treturn err\n\t}\n", "hint 2"},
-		{"\tif errors.Is(err, redis.Nil) || before", "\tif err == redis.Nil || before"},
 	}},
 	{exercise: 3, name: "a step back", breaks: "crash-before-expire", edits: []edit{
 		{`before, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()

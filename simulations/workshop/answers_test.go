@@ -2,6 +2,7 @@ package workshop
 
 import (
 	"fmt"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,6 +23,7 @@ type answer struct {
 	exercise int
 	name     string
 	edits    []edit
+	released bool // the edits apply to the starter in testdata/released_starters
 
 	breaks   string // the step at which it ends
 	rule     string // part of the rule that it breaks there
@@ -36,6 +38,10 @@ func TestAnswers(t *testing.T) {
 		t.Skip("slow")
 	}
 	all := slices.Concat(answers, otherDesigns, crashes)
+	for i := range all { // readers have saved such answers, whose results must not change with the starters
+		all[i].released = all[i].exercise <= 3
+	}
+	all = append(all, hinted...)
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {
@@ -92,6 +98,10 @@ func (a answer) files(t *testing.T) userlock.Files {
 	e := Exercises()[a.exercise-1]
 	files, err := e.Starter(root)
 	require.NoError(t, err)
+	if a.released {
+		files["lock.go"], err = os.ReadFile(fmt.Sprintf("testdata/released_starters/exercise%d.go.txt", a.exercise))
+		require.NoError(t, err)
+	}
 	hints, err := e.Hints(root)
 	require.NoError(t, err)
 	code := regexp.MustCompile("(?s)```\\w+\n(.*?)```").FindAllStringSubmatch(hints[2], -1)

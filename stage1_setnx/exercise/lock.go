@@ -23,13 +23,30 @@ type Lock struct {
 	held   bool
 }
 
+// acquire creates the key and sets its lease, unless the key exists.
+func (l *Lock) acquire(ctx context.Context, ttl time.Duration) (bool, error) {
+	// TODO: one command instead of two.
+	taken, err := l.client.Do(ctx, "SETNX", key(l.name), "held").Bool()
+	if err != nil || !taken {
+		return false, err
+	}
+	return l.client.Do(ctx, "PEXPIRE", key(l.name), ttl.Milliseconds()).Bool()
+}
+
+// release deletes the key.
+func (l *Lock) release(ctx context.Context) (deleted int64, err error) {
+	return l.client.Del(ctx, key(l.name)).Result()
+}
+
 // New returns a Lock that is not held. TryLock reports invalid arguments.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
-// process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis.
+// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if the key
+// exists, also because the client sent the command twice. Errors: ErrInvalid, ErrHeld,
+// or that of ctx or Redis. After an error of Redis the key may exist without a holder,
+// for one ttl.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -41,14 +58,14 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if err := checkInput(ctx, l.client, l.name, ttl); err != nil {
 		return false, err
 	}
-	// TODO: one command instead of two.
-	taken, err := l.client.Do(ctx, "SETNX", key(l.name), "held").Bool()
-	if err != nil || !taken {
+	taken, err := l.acquire(ctx, ttl)
+	if err != nil {
 		return false, err
 	}
-	err = l.client.Do(ctx, "PEXPIRE", key(l.name), ttl.Milliseconds()).Err()
-	l.held = err == nil
-	return l.held, err
+	if taken {
+		l.held = true
+	}
+	return taken, nil
 }
 
 // Unlock deletes the key without checking its owner, or returns ErrNotHeld if there is none.
@@ -64,7 +81,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if err := checkContext(ctx); err != nil {
 		return err
 	}
-	deleted, err := l.client.Del(ctx, key(l.name)).Result()
+	deleted, err := l.release(ctx)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,6 @@ package exercise
 
 import (
 	"context"
-	"errors"
 	"sync"
 	"time"
 
@@ -28,15 +27,27 @@ type Lock struct {
 	held   bool
 }
 
+// acquire creates the key together with its lease, unless the key exists.
+// With a TTL, SetNX sends one command: SET with NX, and EX or PX.
+func (l *Lock) acquire(ctx context.Context, ttl time.Duration) (bool, error) {
+	return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()
+}
+
+// release deletes the key.
+func (l *Lock) release(ctx context.Context) (deleted int64, err error) {
+	// TODO: delete the key only if it has our token. (acquire must store it there.)
+	return l.client.Del(ctx, key(l.name)).Result()
+}
+
 // New returns a Lock that is not held. TryLock reports invalid arguments.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
-// process holds it, or if the client sent the command twice. Errors: ErrInvalid, ErrHeld,
+// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if the key
+// exists, also because the client sent the command twice. Errors: ErrInvalid, ErrHeld,
 // or that of ctx or Redis. After an error of Redis the key may exist without a holder,
-// for one ttl. TryLock needs Redis 7.0, for GET together with NX.
+// for one ttl.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -48,11 +59,14 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if err := checkInput(ctx, l.client, l.name, ttl); err != nil {
 		return false, err
 	}
-	err := l.client.Do(ctx, "SET", key(l.name), "held", "NX", "PX", ttl.Milliseconds(), "GET").Err()
-	if errors.Is(err, redis.Nil) { // GET found no value before the SET: the key is ours
-		l.held, err = true, nil
+	taken, err := l.acquire(ctx, ttl)
+	if err != nil {
+		return false, err
 	}
-	return l.held, err
+	if taken {
+		l.held = true
+	}
+	return taken, nil
 }
 
 // Unlock deletes the key without checking its owner, or returns ErrNotHeld if there is none.
@@ -68,8 +82,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if err := checkContext(ctx); err != nil {
 		return err
 	}
-	// TODO: delete the key only if it has our token. (TryLock must store it there.)
-	deleted, err := l.client.Del(ctx, key(l.name)).Result()
+	deleted, err := l.release(ctx)
 	if err != nil {
 		return err
 	}

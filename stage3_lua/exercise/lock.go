@@ -29,6 +29,28 @@ type Lock struct {
 	token  string     // of this acquisition; empty when not held
 }
 
+// acquire creates the key with our token and its lease, unless the key exists.
+func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
+	if errors.Is(err, redis.Nil) { // the key was free
+		return true, nil
+	}
+	return owner == token, err // the key has our token if the client sent SET twice
+}
+
+// release deletes the key if it had our token a moment ago.
+func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+	// TODO: one script instead of GET, compare, DEL.
+	owner, err := l.client.Get(ctx, key(l.name)).Result()
+	if errors.Is(err, redis.Nil) { // the key is gone
+		return 0, nil
+	}
+	if err != nil || owner != token {
+		return 0, err
+	}
+	return l.client.Del(ctx, key(l.name)).Result()
+}
+
 // New returns a Lock that is not held. TryLock reports invalid arguments.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
@@ -49,11 +71,14 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		return false, err
 	}
 	token := rand.Text()
-	before, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) || before == token { // the key was free, or the client sent SET twice
-		l.token, err = token, nil
+	taken, err := l.acquire(ctx, token, ttl)
+	if err != nil {
+		return false, err
 	}
-	return l.token != "", err
+	if taken {
+		l.token = token
+	}
+	return taken, nil
 }
 
 // Unlock deletes the key if it has our token, and returns ErrNotHeld otherwise.
@@ -69,13 +94,8 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if err := checkContext(ctx); err != nil {
 		return err
 	}
-	// TODO: one script instead of GET, compare, DEL.
-	deleted := int64(0)
-	owner, err := l.client.Get(ctx, key(l.name)).Result()
-	if owner == l.token {
-		deleted, err = l.client.Del(ctx, key(l.name)).Result()
-	}
-	if err != nil && !errors.Is(err, redis.Nil) {
+	deleted, err := l.release(ctx, l.token)
+	if err != nil {
 		return err
 	}
 	l.token = ""

@@ -35,6 +35,20 @@ type Lock struct {
 	token  string     // of this acquisition; empty when not held
 }
 
+// acquire creates the key with our token and its lease, unless the key exists.
+func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
+	if errors.Is(err, redis.Nil) { // the key was free
+		return true, nil
+	}
+	return owner == token, err // the key has our token if the client sent SET twice
+}
+
+// release compares the token and deletes the key in one step.
+func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+	return unlock.Run(ctx, l.client, []string{key(l.name)}, token).Int64()
+}
+
 // New returns a Lock that is not held. TryLock reports invalid arguments.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
@@ -55,11 +69,14 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		return false, err
 	}
 	token := rand.Text()
-	before, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) || before == token { // the key was free, or the client sent SET twice
-		l.token, err = token, nil
+	taken, err := l.acquire(ctx, token, ttl)
+	if err != nil {
+		return false, err
 	}
-	return l.token != "", err
+	if taken {
+		l.token = token
+	}
+	return taken, nil
 }
 
 // Lock waits for the lock and acquires it for ttl. The wait ends with ctx.
@@ -94,7 +111,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 		return ErrNotHeld
 	}
 	ctx = context.WithoutCancel(ctx) // ctx may have ended, because it limited the wait
-	deleted, err := unlock.Run(ctx, l.client, []string{key(l.name)}, l.token).Int64()
+	deleted, err := l.release(ctx, l.token)
 	if err != nil {
 		return err
 	}

@@ -5,7 +5,6 @@ package fenced
 import (
 	"context"
 	"crypto/rand"
-	_ "embed"
 	"errors"
 	"sync"
 	"sync/atomic"
@@ -14,28 +13,79 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-//go:embed lock.lua
-var lockSource string
-var lock = redis.NewScript(lockSource)
-
-//go:embed unlock.lua
-var unlockSource string
-var unlock = redis.NewScript(unlockSource)
-
 // Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
 // another call on it is running returns ErrBusy and sends nothing.
 //
-// A holder must send FencingToken with every write, and must NOT assume that the token is
-// enough: the store has to compare it. The counter is in the same Redis as the lock, so a
-// failover can lose both, and the same token is issued twice.
+// A holder must send FencingToken with every read and every write, and must NOT assume that
+// the token is enough: the store has to compare it. The counter is in the same Redis as the
+// lock, so a failover can lose both, and the same token is issued twice.
 // A waiter must NOT assume that it is next: a newcomer can acquire the lock first.
 type Lock struct {
-	client redis.UniversalClient
-	name   string
-	busy   sync.Mutex // locked while a call runs
-	lease  *lease     // acquired, or possibly acquired after an error
-	held   bool       // acquired for certain
-	renew  atomic.Pointer[renewal]
+	client   redis.UniversalClient
+	name     string
+	busy     sync.Mutex // locked while a call runs
+	lease    *lease     // acquired, or possibly acquired after an error
+	held     bool       // acquired for certain
+	watchdog atomic.Pointer[watchdog]
+}
+
+// extend renews the lease, and reports whether the key still had our token. The watchdog
+// calls it while the lock is held: see renewLoop.
+func (l *Lock) extend(ctx context.Context, lease *lease) (bool, error) {
+	return extend.Run(ctx, l.client, []string{key(l.name)}, lease.token, lease.ttl.Milliseconds()).Bool()
+}
+
+// request returns 0 if the lock is ours now, and otherwise how long another still holds it.
+// With queue, it also joins the queue of waiters that Unlock wakes.
+func (l *Lock) request(ctx context.Context, lease *lease, queue bool) (left time.Duration, err error) {
+	var sent time.Time
+	reply, err := l.untilMoved(ctx, lease.ttl, func() *redis.Cmd {
+		sent = time.Now()
+		return lock.Run(ctx, l.client, l.lockKeys(), lease.token, lease.ttl.Milliseconds(), queue)
+	}).Int64Slice()
+	if err != nil {
+		return 0, explain(err)
+	}
+	if len(reply) == 2 { // the lock is ours
+		lease.fence = reply[1]
+		if !lease.grant(sent) {
+			err = ErrLost // the reply took longer than the lease
+		}
+	}
+	return time.Duration(reply[0]) * time.Millisecond, err
+}
+
+// release deletes the key if it is ours, leaves the queue, and stores a receipt, which lasts
+// as long as the client may send this again: one TTL, and at least a second.
+func (l *Lock) release(ctx context.Context, lease *lease) (deleted int64, err error) {
+	limit := max(lease.ttl, time.Second)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
+	defer cancel()
+	return l.untilMoved(ctx, limit, func() *redis.Cmd {
+		return unlock.Run(ctx, l.client, l.unlockKeys(lease), lease.token, limit.Milliseconds())
+	}).Int64()
+}
+
+// wait sends requests until the lock is ours. In between, it sleeps until a release wakes it,
+// until the holder's lease has ended (a crashed holder wakes no waiter), or until ctx ends.
+func (l *Lock) wait(ctx context.Context, lease *lease) (bool, error) {
+	wakeUps := l.newSubscription(lease)
+	defer wakeUps.close()
+	retry := retryPolicy{lease: lease}
+	for {
+		sent := time.Now()
+		left, err := l.request(ctx, lease, wakeUps.confirmed)
+		if err == nil && left == 0 {
+			return true, nil
+		}
+		due, err := retry.next(sent, wakeUps.confirmed, left, err)
+		if err != nil {
+			return false, err
+		}
+		if err := wakeUps.sleep(ctx, due); err != nil {
+			return false, err
+		}
+	}
 }
 
 // lease is one acquisition, from before the first attempt until the release.
@@ -58,6 +108,7 @@ func New(client redis.UniversalClient, name string) *Lock {
 // TryLock acquires the lock and renews it every third of ttl. It returns false if another
 // process holds it. Errors: ErrInvalid, ErrHeld, that of ctx or Redis, or ErrLost if the reply
 // took as long as the lease. After the last two the lock may be ours: TryLock again, or Unlock.
+// The second call never shortens a lease that the first one has acquired.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return l.acquire(ctx, ttl, l.try)
 }
@@ -75,24 +126,24 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 // or at the next renewal if the key was deleted, and with cause ErrNotHeld at Unlock. While the
 // lock is not held, it has ended.
 func (l *Lock) Context() context.Context {
-	if renew := l.renew.Load(); renew != nil {
-		return renew.ctx
+	if w := l.watchdog.Load(); w != nil {
+		return w.ctx
 	}
 	return notHeldContext
 }
 
 // FencingToken returns the number of this acquisition, greater than all numbers before it and
-// below 2^53. Send it with every write. It stays the same after the lock is lost or released,
-// and is 0 after an attempt that did not acquire the lock.
+// below 2^53. Send it with every read and every write. It stays the same after the lock is lost
+// or released, and is 0 after an attempt that did not acquire the lock.
 // See Kleppmann, "How to do distributed locking" (2016).
 func (l *Lock) FencingToken() int64 {
-	if renew := l.renew.Load(); renew != nil {
-		return renew.fence
+	if w := l.watchdog.Load(); w != nil {
+		return w.fence
 	}
 	return 0
 }
 
-// Unlock stops the renewal, and deletes the key if it has our token; otherwise it returns
+// Unlock stops the watchdog, and deletes the key if it has our token; otherwise it returns
 // ErrNotHeld. It joins ErrLost if Context had ended with that cause. It works even if ctx has
 // ended; the client's timeouts limit it, or one ttl while a Cluster moves the key. After an
 // error of Redis the lock still counts as held: call Unlock again. Redis remembers a release
@@ -105,13 +156,14 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if l.lease == nil {
 		return ErrNotHeld
 	}
-	lost := l.renew.Load().stop()
+	lost := l.watchdog.Load().stop()
 	l.held = true // until Redis replies
 	deleted, err := l.release(ctx, l.lease)
 	if err != nil {
 		return errors.Join(err, lost)
 	}
-	l.lease, l.held = nil, false
+	l.lease = nil
+	l.held = false
 	if deleted == 0 {
 		return errors.Join(ErrNotHeld, lost)
 	}
@@ -134,19 +186,14 @@ func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attempt) 
 		l.lease = &lease{token: rand.Text()}
 	}
 	l.lease.ttl = ttl.Truncate(time.Millisecond)
-	l.renew.Store(nil)
+	l.watchdog.Store(nil)
 	taken, keep, err := l.attemptAsync(ctx, l.lease, attempt)
 	if taken {
-		l.renew.Store(l.startRenewal(ctx, l.lease))
+		l.watchdog.Store(l.startWatchdog(ctx, l.lease))
 	}
 	if !keep {
 		l.lease = nil
 	}
 	l.held = taken
 	return taken, err
-}
-
-func (l *Lock) try(ctx context.Context, lease *lease) (bool, error) {
-	left, err := l.request(ctx, lease, false)
-	return err == nil && left == 0, err
 }

@@ -10,7 +10,9 @@ if not owner or owner == ARGV[1] then -- ours already: an earlier reply was lost
   if not fence or fence >= 2^53 then -- above that, Lua cannot distinguish neighbouring numbers
     return redis.error_reply('ERR the counter of fencing tokens is no number below 2^53')
   end
-  redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+  if not owner or redis.call('PTTL', KEYS[1]) < tonumber(ARGV[2]) then -- a late request must not shorten our lease
+    redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
+  end
   return {0, fence}
 end
 local left = redis.call('PTTL', KEYS[1])

@@ -1,72 +1,31 @@
 package fenced
 
 import (
-	"context"
-	"time"
+	_ "embed"
 
 	"github.com/redis/go-redis/v9"
 )
 
-// This file sends the scripts that acquire and release the lock.
+//go:embed lock.lua
+var lockSource string
+var lock = redis.NewScript(lockSource)
 
-// request returns 0 if the lock is ours now, and otherwise how long another still holds it.
-// With queue, it also joins the queue of waiters that Unlock wakes.
-func (l *Lock) request(ctx context.Context, lease *lease, queue bool) (left time.Duration, err error) {
-	var sent time.Time
-	reply, err := l.untilMoved(ctx, lease.ttl, func() *redis.Cmd {
-		sent = time.Now()
-		return lock.Run(ctx, l.client, l.keys(), lease.token, lease.ttl.Milliseconds(), queue)
-	}).Int64Slice()
-	if err != nil {
-		return 0, explain(err)
-	}
-	if len(reply) == 2 { // the lock is ours
-		lease.fence = reply[1]
-		if !lease.grant(sent) {
-			err = ErrLost // the reply took longer than the lease
-		}
-	}
-	return time.Duration(reply[0]) * time.Millisecond, err
-}
+//go:embed unlock.lua
+var unlockSource string
+var unlock = redis.NewScript(unlockSource)
 
-// release deletes the key if it is ours, leaves the queue, and stores a receipt, which lasts
-// as long as the client may send this again: one TTL, and at least a second.
-func (l *Lock) release(ctx context.Context, lease *lease) (deleted int64, err error) {
-	limit := max(lease.ttl, time.Second)
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
-	defer cancel()
-	keys := append(l.keys()[:2], key(l.name)+":"+lease.token)
-	return l.untilMoved(ctx, limit, func() *redis.Cmd {
-		return unlock.Run(ctx, l.client, keys, lease.token, limit.Milliseconds())
-	}).Int64()
-}
+//go:embed extend.lua
+var extendSource string
+var extend = redis.NewScript(extendSource)
 
-func (l *Lock) keys() []string {
+// lockKeys returns the keys of lock.lua: the lock, its queue of waiters, and the counter of
+// fencing tokens.
+func (l *Lock) lockKeys() []string {
 	return []string{key(l.name), key(l.name) + ":waiters", key(l.name) + ":fence"}
 }
 
-// untilMoved repeats a script with several keys while a Cluster moves their slot to another node:
-// Redis does not execute it then. It gives up when ctx ends, and after one ttl.
-func (l *Lock) untilMoved(ctx context.Context, ttl time.Duration, run func() *redis.Cmd) *redis.Cmd {
-	for end := time.Now().Add(ttl); ; {
-		cmd := run()
-		if !l.slotMoves(cmd.Err()) {
-			return cmd
-		}
-		select {
-		case <-time.After(min(ttl/10, 100*time.Millisecond)):
-		case <-ctx.Done():
-		}
-		if ctx.Err() != nil || !time.Now().Before(end) {
-			return cmd // whose error says why
-		}
-	}
-}
-
-// slotMoves reports whether err is the reply to a script whose keys are moving. A Cluster client
-// also returns a redirection, if it has used up its attempts before.
-func (l *Lock) slotMoves(err error) bool {
-	_, cluster := l.client.(*redis.ClusterClient)
-	return redis.HasErrorPrefix(err, "TRYAGAIN") ||
-		cluster && (redis.HasErrorPrefix(err, "MOVED") || redis.HasErrorPrefix(err, "ASK"))
+// unlockKeys returns the keys of unlock.lua: the lock, its queue of waiters, and the receipt
+// for the release of this lease.
+func (l *Lock) unlockKeys(lease *lease) []string {
+	return []string{key(l.name), key(l.name) + ":waiters", key(l.name) + ":" + lease.token}
 }

@@ -29,6 +29,20 @@ type Lock struct {
 	delex  bool       // the server has this command
 }
 
+// acquire creates the key with our token and its lease, unless the key exists.
+func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
+	if errors.Is(err, redis.Nil) { // the key was free
+		return true, nil
+	}
+	return owner == token, err // the key has our token if the client sent SET twice
+}
+
+// release compares the token and deletes the key in one step.
+func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+	return l.client.Do(ctx, "DELEX", key(l.name), "IFEQ", token).Int64()
+}
+
 // New returns a Lock that is not held. TryLock reports invalid arguments.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
@@ -51,7 +65,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	}
 	token := rand.Text()
 	if !l.delex { // a test: no key has this token yet, so nothing is deleted
-		err := l.client.Do(ctx, "DELEX", key(l.name), "IFEQ", token).Err()
+		_, err := l.release(ctx, token)
 		if redis.HasErrorPrefix(err, "unknown command") {
 			err = ErrNoDelex
 		}
@@ -60,11 +74,14 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		}
 		l.delex = true
 	}
-	before, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) || before == token { // the key was free, or the client sent SET twice
-		l.token, err = token, nil
+	taken, err := l.acquire(ctx, token, ttl)
+	if err != nil {
+		return false, explain(err)
 	}
-	return l.token != "", explain(err)
+	if taken {
+		l.token = token
+	}
+	return taken, nil
 }
 
 // Unlock deletes the key if it has our token. ErrNotHeld: it does not, or the client sent
@@ -80,7 +97,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if err := checkContext(ctx); err != nil {
 		return err
 	}
-	deleted, err := l.client.Do(ctx, "DELEX", key(l.name), "IFEQ", l.token).Int64()
+	deleted, err := l.release(ctx, l.token)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,38 @@
+package workshop
+
+// hinted has the answers of a reader who follows the third hint of exercises 1 to 3.
+var hinted = []answer{
+	{exercise: 1, name: "the third hint", edits: []edit{
+		{`// TODO: one command instead of two.
+	taken, err := l.client.Do(ctx, "SETNX", key(l.name), "held").Bool()
+	if err != nil || !taken {
+		return false, err
+	}
+	return l.client.Do(ctx, "PEXPIRE", key(l.name), ttl.Milliseconds()).Bool()`, "hint 0"},
+	}},
+	{exercise: 2, name: "the third hint", edits: []edit{
+		{"acquire(ctx context.Context", "acquire(ctx context.Context, token string"},
+		{"release(ctx context.Context", "release(ctx context.Context, token string"},
+		importing("crypto/rand", "errors"),
+		{`return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()`, "hint 0"},
+		{"taken, err := l.acquire(ctx, ttl)", "hint 1"},
+		{"return l.client.Del(", "hint 2\nreturn l.client.Del("},
+		ownToken, ownField, ownNoField, ownReset,
+		{"l.held = true", "l.token = token"},
+		{"l.release(ctx)", "l.release(ctx, l.token)"},
+	}},
+	{exercise: 3, name: "the third hint", edits: []edit{
+		{"new unlock.lua", "hint 0"},
+		{"// Lock is the lock at", "hint 1\n\n// Lock is the lock at"},
+		{`"errors"`, `_ "embed"; "errors"`},
+		{`// TODO: one script instead of GET, compare, DEL.
+	owner, err := l.client.Get(ctx, key(l.name)).Result()
+	if errors.Is(err, redis.Nil) { // the key is gone
+		return 0, nil
+	}
+	if err != nil || owner != token {
+		return 0, err
+	}
+	return l.client.Del(ctx, key(l.name)).Result()`, "hint 2"},
+	}},
+}
