@@ -26,7 +26,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/fencing.md":         "race exploration-summary race",
 		"simulations/docs/quorum.md":          "race race beyond-verdicts",
 		"simulations/docs/delex.md":           "diff exploration-summary diff",
-		"stage1_setnx/README.md":              "race diff race race exploration-summary broken-races",
+		"stage1_setnx/README.md":              "race code race race exploration-summary broken-races",
 		"stage2_owner_token/README.md":        "race diff diff race exploration-summary broken-races",
 		"stage3_lua/README.md":                "race code code diff race exploration-summary broken-races",
 		"stage4_blocking/README.md":           "race code race code code race code race race race code exploration-summary broken-races",

@@ -47,7 +47,7 @@ func TestRaceBetweenTwoLines(t *testing.T) {
 	require.NoError(t, err)
 	lock := simulations.Stages()[1]
 	functions := report.OfRace(race, lock, simulations.Play(t, race, lock)).Functions()
-	require.Equal(t, []string{"Unlock", "TryLock"}, []string{functions[0].Name, functions[1].Name})
+	require.Equal(t, []string{"release", "acquire"}, []string{functions[0].Name, functions[1].Name})
 	text := ""
 	for _, line := range functions[0].Lines {
 		text += strings.TrimSpace(line.Code)
