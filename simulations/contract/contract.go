@@ -63,30 +63,51 @@ const (
 // Rules returns the rules that apply to a lock, the general ones first. Some apply only to locks with
 // Lock(ctx, ttl) or Context(), and one only to locks without them.
 func Rules(s locks.Subject) []Rule {
-	lock := s.Sample()
-	_, waits := lock.(locks.Waiter)
-	_, notifies := lock.(locks.LossNotifier)
-	rules := slices.Clone(commonContract)
-	if !waits && !notifies {
-		rules = append(rules, plainContract...)
-	}
-	if waits {
-		rules = append(rules, waitingContract...)
-	}
-	if notifies {
-		rules = append(rules, contextContract...)
+	var rules []Rule
+	for _, group := range ruleGroups(s) {
+		if group.applies {
+			rules = append(rules, group.rules...)
+		}
 	}
 	slices.SortStableFunc(rules, func(a, b Rule) int { return cmp.Compare(a.Kind, b.Kind) })
 	return rules
 }
 
-// Test tests every rule that applies to a lock.
+// ruleGroup has the rules that need the same methods of a lock.
+type ruleGroup struct {
+	rules   []Rule
+	applies bool
+	whyNot  string
+}
+
+// ruleGroups returns all rules, and says which of them fit the methods of a lock.
+func ruleGroups(s locks.Subject) []ruleGroup {
+	lock := s.Sample()
+	_, waits := lock.(locks.Waiter)
+	_, notifies := lock.(locks.LossNotifier)
+	return []ruleGroup{
+		{commonContract, true, ""},
+		{plainContract, !waits && !notifies, "the rule is for locks without Lock(ctx, ttl) and Context()"},
+		{waitingContract, waits, "the lock has no method Lock(ctx, ttl)"},
+		{contextContract, notifies, "the lock has no method Context()"},
+	}
+}
+
+// Test runs a subtest for every rule. A rule that does not apply to the lock is skipped, with the reason.
 func Test(t *testing.T, s locks.Subject, errs Errors, in Environment) {
 	t.Helper()
-	for _, r := range Rules(s) {
-		t.Run(r.Name, func(t *testing.T) {
-			r.Check(t, s, errs, in, func(f Failure) { t.Errorf("%s (%s)", f, f.Source) })
-		})
+	for _, group := range ruleGroups(s) {
+		for _, r := range group.rules {
+			t.Run(r.Name, func(t *testing.T) {
+				if !group.applies {
+					t.Skip(group.whyNot)
+				}
+				applies := r.Check(t, s, errs, in, func(f Failure) { t.Errorf("%s (%s)", f, f.Source) })
+				if !applies && !t.Failed() {
+					t.Skip("the lock has no token in its key")
+				}
+			})
+		}
 	}
 }
 

@@ -1,0 +1,64 @@
+package contract
+
+import (
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/embedded"
+	setnx "redislocklab/stage1_setnx"
+	ownertoken "redislocklab/stage2_owner_token"
+	lua "redislocklab/stage3_lua"
+	blocking "redislocklab/stage4_blocking"
+	renewal "redislocklab/stage5_renewal"
+)
+
+// The test runs itself in a second process, to read what go test -v prints for every rule and every stage.
+func TestRulesThatDoNotApplyAreSkipped(t *testing.T) {
+	if os.Getenv("CONTRACT_CHILD") != "" {
+		busy := []error{setnx.ErrBusy, ownertoken.ErrBusy, lua.ErrBusy, blocking.ErrBusy, renewal.ErrBusy}
+		for i, stage := range simulations.Stages() {
+			t.Run(stage.Name, func(t *testing.T) { Test(t, stage, Errors{Busy: busy[i]}, embedded.InBubble) })
+		}
+		return
+	}
+	child := exec.Command(os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$")
+	child.Env = append(os.Environ(), "CONTRACT_CHILD=1")
+	printed, err := child.CombinedOutput()
+	output := string(printed)
+	require.NoError(t, err, output)
+
+	for i, stage := range simulations.Stages() {
+		for _, rule := range slices.Concat(commonContract, plainContract, waitingContract, contextContract) {
+			name := t.Name() + "/" + stage.Name + "/" + strings.ReplaceAll(rule.Name, " ", "_")
+			reason := reasonToSkip(i+1, rule.Name)
+			if reason == "" {
+				require.Contains(t, output, "--- PASS: "+name+" ")
+				continue
+			}
+			require.Contains(t, output, "--- SKIP: "+name+" ")
+			require.Regexp(t, regexp.QuoteMeta(name)+`\n.*`+reason, output)
+		}
+	}
+}
+
+// reasonToSkip returns a part of the reason why a rule does not apply to a stage, or "" if it applies.
+func reasonToSkip(stage int, rule string) string {
+	switch {
+	case stage == 1 && (strings.HasSuffix(rule, "token") || rule == "a command sent twice"):
+		return "no token"
+	case stage < 4 && strings.HasPrefix(rule, "wait:"):
+		return "no method Lock"
+	case stage < 5 && strings.HasPrefix(rule, "context:"):
+		return "no method Context"
+	case stage >= 4 && rule == "unlock with an ended context":
+		return "for locks without Lock"
+	}
+	return ""
+}
