@@ -2,10 +2,10 @@ package bubble_test
 
 import (
 	"context"
-	"net"
 	"testing"
 	"time"
 
+	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
@@ -24,13 +24,14 @@ type node struct {
 }
 
 func TestOwnClient(t *testing.T) {
-	// The addresses are only read. A Ring pings its servers, and without this dialer it would send requests to them.
-	noDial := func(context.Context, string, string) (net.Conn, error) { return nil, net.ErrClosed }
-	ours := redis.NewClient(&redis.Options{Addr: "127.0.0.1:1", Dialer: noDial})
-	own := redis.NewClient(&redis.Options{Addr: "127.0.0.1:6379", Dialer: noDial})
-	cluster := redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{"b:1", "a:1"}, Dialer: noDial})
-	ring := redis.NewRing(&redis.RingOptions{Addrs: map[string]string{"one": "c:1"}, Dialer: noDial})
-	sentinel := redis.NewSentinelClient(&redis.Options{Addr: "d:1", Dialer: noDial})
+	newServer := func() string { return miniredis.RunT(t).Addr() }
+	address, other := newServer(), newServer()
+	first, last := min(address, other), max(address, other)
+	ours := redis.NewClient(&redis.Options{Addr: newServer()})
+	own := redis.NewClient(&redis.Options{Addr: address})
+	cluster := redis.NewClusterClient(&redis.ClusterOptions{Addrs: []string{last, first}})
+	ring := redis.NewRing(&redis.RingOptions{Addrs: map[string]string{"one": other}})
+	sentinel := redis.NewSentinelClient(&redis.Options{Addr: other})
 	for _, c := range []interface{ Close() error }{ours, own, cluster, ring, sentinel} {
 		defer c.Close()
 	}
@@ -48,16 +49,16 @@ func TestOwnClient(t *testing.T) {
 		"no lock":              {(*node)(nil), ""},
 		"ours":                 {&node{client: ours}, ""},
 		"ours, in wrappers":    {&node{client: ours.WithTimeout(time.Second), list: []redis.Scripter{ours.Conn()}}, ""},
-		"a client":             {&node{client: own}, prefix + "127.0.0.1:6379"},
-		"its copy":             {&node{client: own.WithTimeout(time.Second)}, prefix + "127.0.0.1:6379"},
-		"a client by value":    {&struct{ redis.Client }{*own}, prefix + "127.0.0.1:6379"},
+		"a client":             {&node{client: own}, prefix + address},
+		"its copy":             {&node{client: own.WithTimeout(time.Second)}, prefix + address},
+		"a client by value":    {&struct{ redis.Client }{*own}, prefix + address},
 		"a zero client":        {&struct{ redis.Client }{}, ""},
-		"in a map":             {&node{byName: map[string]any{"redis": own}}, prefix + "127.0.0.1:6379"},
-		"in an array":          {pair, prefix + "127.0.0.1:6379"},
-		"in a list in a cycle": {cycle, prefix + "127.0.0.1:6379"},
-		"ClusterClient":        {&node{client: cluster}, prefix + "a:1, b:1"},
-		"Ring":                 {&node{client: ring}, prefix + "c:1"},
-		"SentinelClient":       {&node{client: sentinel}, prefix + "d:1"},
+		"in a map":             {&node{byName: map[string]any{"redis": own}}, prefix + address},
+		"in an array":          {pair, prefix + address},
+		"in a list in a cycle": {cycle, prefix + address},
+		"ClusterClient":        {&node{client: cluster}, prefix + first + ", " + last},
+		"Ring":                 {&node{client: ring}, prefix + other},
+		"SentinelClient":       {&node{client: sentinel}, prefix + other},
 	} {
 		require.Equal(t, c.want, bubble.OwnClient(c.lock, ours), name)
 	}

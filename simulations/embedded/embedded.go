@@ -51,7 +51,7 @@ func newMiniredis() *miniredis.Miniredis {
 func (s *Server) Connect() redis.UniversalClient {
 	owner, inbox, subscriptions := new(bubble.Client), new(inbox), new(subscriptionLog)
 	client := redis.NewClient(&redis.Options{
-		Addr: "127.0.0.1:6379", // never dialled, but an IP needs no look-up
+		Addr: "127.0.0.1:0", // never dialled; an IP needs no look-up, and no server has port 0
 		Dialer: func(context.Context, string, string) (net.Conn, error) {
 			return newConn(owner, s.dial, inbox, subscriptions, s.strict)
 		},

@@ -15,6 +15,7 @@ func TestMain(m *testing.M) {
 	if len(os.Args) < 2 || !strings.HasPrefix(os.Args[1], "-test.") {
 		Main(os.Args[1:])
 	}
+	_ = os.Unsetenv("REDIS_URL") // tests use only servers that they start
 	status := m.Run()
 	builtStages.Remove()
 	if copied, err := copied(); err == nil {

@@ -38,7 +38,7 @@ func WithRedis(f func(connect func() redis.UniversalClient)) {
 	}()
 	f(func() redis.UniversalClient {
 		client := redis.NewClient(&redis.Options{
-			Addr:                     "127.0.0.1:6379", // never dialled
+			Addr:                     "127.0.0.1:0", // never dialled; an IP needs no look-up, and no server has port 0
 			Dialer:                   func(context.Context, string, string) (net.Conn, error) { return server.Dial() },
 			MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled},
 		})

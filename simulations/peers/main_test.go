@@ -29,6 +29,7 @@ func TestMain(m *testing.M) {
 	if *show != "" {
 		os.Stdout, _ = os.Open(os.DevNull) // hides the output of the test runner
 	}
+	_ = os.Unsetenv("REDIS_URL") // tests use only servers that they start
 	status := m.Run()
 	if *show != "" && status != 0 {
 		fmt.Fprintln(os.Stderr, "For details: cd simulations/peers && go test ./...")

@@ -21,7 +21,7 @@ func TestFromEnvironmentRejectsBadURLs(t *testing.T) {
 	wrong, _ := fakeServer(t, "-WRONGPASS invalid username-password pair for s3cret\r\n")
 	old, _ := fakeServer(t, "-ERR Error running script: @user_script: 1: Unknown Redis command called from script\r\n")
 	readonly, _ := fakeServer(t, "-READONLY You can't write against a read only replica.\r\n")
-	cluster, _ := fakeServer(t, "-MOVED 1 10.0.0.1:6379\r\n")
+	cluster, _ := fakeServer(t, "-MOVED 1 "+readonly+"\r\n")
 	for url, want := range map[string]string{
 		"unix://u:s3cret@" + closedSocket(t):     "connection refused",
 		"unix://u:s3cret@" + t.TempDir() + "/no": "no such file",
@@ -29,7 +29,7 @@ func TestFromEnvironmentRejectsBadURLs(t *testing.T) {
 		"redis://u:s3cret@" + old:                "Redis 7.0",
 		"redis://u:s3cret@" + cluster + "/0":     "Cluster",
 		"redis://u:s3cret@" + readonly:           "READONLY",
-		"redis://u:s3cret@no-such-host.invalid/": "no such host",
+		"redis://u:s3cret@no..host/":             "no such host", // no host can have this name
 	} {
 		t.Run(want, func(t *testing.T) { requireRejected(t, url, want) })
 	}
@@ -40,22 +40,25 @@ func TestFromEnvironmentRejectsBadURLs(t *testing.T) {
 }
 
 // A URL in which the password may be in the wrong place is rejected before any connection or DNS query.
+// Where a parser could take the user and the password for a host and a port, they are those of the test's server.
 func TestFromEnvironmentRejectsMalformedURLsBeforeDialling(t *testing.T) {
 	queries := withoutDNS(t)
 	server, connections := fakeServer(t, "+OK\r\n")
+	host, port, err := net.SplitHostPort(server)
+	require.NoError(t, err)
 	for _, url := range []string{
 		server,
 		"http://u:s3cret@" + server,
-		"redis://u:s3cret@localhost:port",
+		"redis://u:s3cret@" + host + ":port",
 		"redis://u:s3cret@" + server + "/ten",
 		"redis://u:s3cret@" + server + "?no_such=1",
-		"redis://u:pa/s3cret@" + server,
-		"redis://u:12/s3cret@" + server,
-		"redis://u:12#s3cret@" + server,
-		"redis://u:12?s3cret@" + server,
+		"redis://" + host + ":pa/s3cret@" + server,
+		"redis://" + server + "/s3cret@" + server,
+		"redis://" + server + "#s3cret@" + server,
+		"redis://" + server + "?s3cret@" + server,
 		"redis://u:s3cret%zz@" + server,
-		"redis://:s3cret:6379", // without a host
-		"redis://u:s3cret:6379/0",
+		"redis://:s3cret:" + port, // without a host
+		"redis://" + host + ":s3cret:" + port + "/0",
 	} {
 		requireRejected(t, url, "must have the form redis://")
 	}

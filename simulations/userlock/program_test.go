@@ -24,6 +24,7 @@ func TestMain(m *testing.M) {
 		runProgram(behaviour)
 		return
 	}
+	_ = os.Unsetenv("REDIS_URL") // tests use only servers that they start
 	os.Exit(m.Run())
 }
 

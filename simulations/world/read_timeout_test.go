@@ -1,21 +1,17 @@
 package world
 
 import (
-	"context"
-	"errors"
-	"net"
 	"testing"
 	"time"
 
+	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 )
 
 // The world must wait for a reply as long as the client does. A new version of go-redis can change this.
 func TestReadTimeoutIsThatOfTheClient(t *testing.T) {
-	client := redis.NewClient(&redis.Options{Dialer: func(context.Context, string, string) (net.Conn, error) {
-		return nil, errors.New("this client must not connect")
-	}})
+	client := redis.NewClient(&redis.Options{Addr: miniredis.RunT(t).Addr()})
 	defer client.Close()
 	require.Equal(t, client.Options().ReadTimeout, readTimeout)
 
