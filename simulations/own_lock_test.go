@@ -11,6 +11,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/locks"
+	"redislocklab/simulations/verdict"
 	lua "redislocklab/stage3_lua"
 )
 
@@ -19,10 +20,11 @@ func TestOwnLock(t *testing.T) {
 		return lua.New(client, name) // yours; its key is lock:{name}, or mine.Key says which
 	}}
 	for _, race := range simulations.Scenarios() {
+		want := simulations.Expected(race.Name, "stage3") // the stage that yours should match
 		report := simulations.Play(t, race, mine)
-		t.Logf("%s: %s\n%s", race.Name, report.Verdict, report)
+		require.Equal(t, want, report.Verdict, "%s\n%s", race.Name, report)
 	}
-	t.Log(explorer.Explore(t, mine, explorer.Bounds{Faults: 1}).Verdict)
+	require.Equal(t, verdict.Holds, explorer.Explore(t, mine, explorer.Bounds{Faults: 1}).Verdict)
 }
 
 // The documentation of Play contains this test.

@@ -29,10 +29,11 @@ import (
 //			return lua.New(client, name) // yours; its key is lock:{name}, or mine.Key says which
 //		}}
 //		for _, race := range simulations.Scenarios() {
+//			want := simulations.Expected(race.Name, "stage3") // the stage that yours should match
 //			report := simulations.Play(t, race, mine)
-//			t.Logf("%s: %s\n%s", race.Name, report.Verdict, report)
+//			require.Equal(t, want, report.Verdict, "%s\n%s", race.Name, report)
 //		}
-//		t.Log(explorer.Explore(t, mine, explorer.Bounds{Faults: 1}).Verdict)
+//		require.Equal(t, verdict.Holds, explorer.Explore(t, mine, explorer.Bounds{Faults: 1}).Verdict)
 //	}
 func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...judge.Invariant) verdict.Report {
 	t.Helper()
