@@ -10,9 +10,20 @@ import (
 
 const documents = "../docs/" // from the folder in which make peers and make bench run
 
-// Save writes a text into a block of a page in simulations/docs, in English and in Chinese. write returns the text in
-// the language of the output.
-func Save(page, block string, write func() string) error {
+// Save writes a text into a block of a document. It returns an error if the document or the block does not exist.
+//
+// If text is a function, document names a page in simulations/docs, which is written in English and in Chinese. The
+// function returns the text in the language of the output.
+//
+// If text is a string, document is the path of one file, and the text is written as a code block.
+func Save[T string | func() string](document, block string, text T) error {
+	if write, ok := any(text).(func() string); ok {
+		return savePage(document, block, write)
+	}
+	return SaveBlock(document, block, "```text\n"+any(text).(string)+"```\n")
+}
+
+func savePage(page, block string, write func() string) error {
 	defer translate.Use(translate.Language())
 	for _, version := range []struct{ language, suffix string }{{"en", ".md"}, {"zh", ".zh-CN.md"}} {
 		translate.Use(version.language)

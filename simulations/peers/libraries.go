@@ -16,6 +16,15 @@ func Version(module string) string {
 	return version
 }
 
+// Versions returns the Go libraries and go-redis, each with its version: "bsm/redislock v0.9.4".
+func Versions() []string {
+	var list []string
+	for _, name := range []string{"bsm/redislock", "go-redsync/redsync/v4", "redis/go-redis/v9", "redis/rueidis"} {
+		list = append(list, name+" "+Version("github.com/"+name))
+	}
+	return list
+}
+
 // library is a library with the version that make peers runs.
 type library struct{ name, url, language, version, client string }
 
