@@ -8,6 +8,8 @@ var _ = translate.Add(translate.Table{
 
 	"contains the locks of three articles with all their faults, so that the simulator can judge them like any other lock": "三篇文章里的锁，保留了所有 bug，可以像其他锁一样检验",
 
+	"compares the exported API of Go modules with a snapshot": "把 Go 模块导出的 API 与快照对比",
+
 	"has three locks that go beyond the stages": "三把进阶的锁",
 	"is stage 5 with a fencing token: a number that grows with every acquisition, so that a Store can refuse a write that comes too late": "第 5 阶段的锁加上 fencing token：每次加锁都会递增的数字，存储端用它拒绝迟到的写入",
 	"is stage 3 without a script: one command, DELEX, compares and deletes":                                                               "不用 Lua 脚本的第 3 阶段：一条 DELEX 命令完成“判断 + 删除”",
