@@ -278,8 +278,8 @@ room:
 	@tar -C $(ROOM) -czf .build/lab.tar.gz lab && rm -rf $(ROOM) && ls -sh .build/lab.tar.gz
 
 # The parts of make check. .ci/run runs several of them at the same time.
-.PHONY: check-lab check-code check-docs check-race check-tests check-peers check-peers-code check-peers-tests
-check: check-lab check-peers
+.PHONY: check-lab check-api update-api check-systems check-code check-docs check-race check-tests check-peers check-peers-code check-peers-tests
+check: check-api check-lab check-peers check-systems
 check-lab: check-code check-docs check-race check-tests
 check-peers: check-peers-code check-peers-tests
 
@@ -288,6 +288,22 @@ check-code:
 	@echo 'go vet'; go vet $(ALL_PACKAGES)
 	@echo 'staticcheck'; go tool -modfile=.ci/tools.mod staticcheck $(ALL_PACKAGES)
 	go mod tidy -diff
+
+APICHECK = go run ./simulations/internal/apicheck -snapshot simulations/internal/apicheck/api.txt
+
+check-api:
+	@echo 'the exported API'; $(APICHECK) . simulations/peers
+
+update-api:
+	@$(APICHECK) -update . simulations/peers
+
+# go vet also compiles the tests. The packages are listed for each system, because some may exist for only one.
+check-systems:
+	@for system in windows darwin; do \
+		echo "go vet for $$system"; \
+		export GOOS=$$system CGO_ENABLED=0; \
+		go vet $$(go list -e ./... | grep -v /exercise) && go -C simulations/peers vet ./... || exit 1; \
+	done
 
 check-docs: lab
 	$(LAB) exercises-check
