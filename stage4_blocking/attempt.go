@@ -25,6 +25,7 @@ func (l *Lock) attemptAsync(ctx context.Context, lease *lease, try attempt) (tak
 	}
 	done := make(chan result)
 	go func() {
+		growStack(0)
 		taken, err := try(ctx, lease)
 		if ctx.Err() == nil {
 			select {
@@ -45,4 +46,13 @@ func (l *Lock) attemptAsync(ctx context.Context, lease *lease, try attempt) (tak
 		}
 		return false, false, err
 	}
+}
+
+// growStack only saves time. The stack of a new goroutine is too small for go-redis, and Go
+// enlarges it faster while it is still empty.
+//
+//go:noinline
+func growStack(i int) byte {
+	var frame [5 << 10]byte
+	return frame[i]
 }

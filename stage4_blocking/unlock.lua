@@ -2,9 +2,15 @@
 -- KEYS[1] the lock, KEYS[2] the queue of waiters, KEYS[3] a receipt for our release.
 -- ARGV[1] our token, ARGV[2] for how many milliseconds to keep the receipt.
 -- Returns 1 if the lock was ours, also when this is sent again, and 0 otherwise.
+local released = 1
 if redis.call('GET', KEYS[1]) == ARGV[1] then
   redis.call('DEL', KEYS[1]) -- first: a full server refuses a script that begins with SET
   redis.call('SET', KEYS[3], '', 'PX', ARGV[2])
+else
+  released = redis.call('EXISTS', KEYS[3])
+end
+if redis.call('EXISTS', KEYS[2]) == 0 then -- no process waits
+  return released
 end
 redis.call('LREM', KEYS[2], 0, ARGV[1])
 while redis.call('EXISTS', KEYS[1]) == 0 do
@@ -17,4 +23,4 @@ while redis.call('EXISTS', KEYS[1]) == 0 do
     break -- without a receiver, this waiter is gone: wake the next one
   end
 end
-return redis.call('EXISTS', KEYS[3])
+return released

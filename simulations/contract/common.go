@@ -190,11 +190,14 @@ func (rt *ruleTest) wrongType() {
 	rt.noError(rt.observer.RPush(rt.ctx, rt.key(), "not a lock").Err(), "RPUSH")
 	p := rt.process()
 	taken, err := p.TryLock(rt.ctx, lease)
-	rt.check(!taken && err != nil && wrongType.MatchString(err.Error()), what, "false and the error WRONGTYPE", describeTry(taken, err))
 	rt.equal([]string{"not a lock"}, rt.observer.LRange(rt.ctx, rt.key(), 0, -1).Val(), "value of the key after "+what)
 	rt.noError(rt.observer.Del(rt.ctx, rt.key()).Err(), "DEL")
-	rt.mustLock(p, lease)
-	rt.mustUnlock(p)
+	rt.check(!taken, what, "false", describeTry(taken, err))
+	rt.nextToken(p)
+	rt.hasNoToken = rt.hasNoToken && err == nil
+	if !rt.hasNoToken { // a lock without a token never reads its key
+		rt.check(err != nil && wrongType.MatchString(err.Error()), what, "false and the error WRONGTYPE", describeTry(taken, err))
+	}
 }
 
 // wrongType matches the errors of Redis for a key of another type; the second one is from DELEX.

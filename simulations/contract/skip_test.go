@@ -51,7 +51,7 @@ func TestRulesThatDoNotApplyAreSkipped(t *testing.T) {
 // reasonToSkip returns a part of the reason why a rule does not apply to a stage, or "" if it applies.
 func reasonToSkip(stage int, rule string) string {
 	switch {
-	case stage == 1 && (strings.HasSuffix(rule, "token") || rule == "a command sent twice"):
+	case stage == 1 && (strings.HasSuffix(rule, "token") || rule == "a command sent twice" || rule == "a key of another type"):
 		return "no token"
 	case stage < 4 && strings.HasPrefix(rule, "wait:"):
 		return "no method Lock"

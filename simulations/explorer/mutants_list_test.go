@@ -140,6 +140,6 @@ var mutants = []mutant{
 		{"lock.go", "err = ErrLost // the reply took longer than the lease", ""},
 	}},
 	{"the receipt counts once", 5, judge.Honest, explorer.Bounds{Expiries: -1, Faults: 1, Check: []judge.Invariant{judge.Honest}}, []edit{
-		{"unlock.lua", "return redis.call('EXISTS', KEYS[3])", "return redis.call('DEL', KEYS[3])"},
+		{"unlock.lua", "return released\nend", "return redis.call('DEL', KEYS[3])\nend"},
 	}},
 }

@@ -131,7 +131,7 @@ var otherDesigns = []answer{
 	for {
 `},
 		{"\t\tcase <-time.After(max", "\t\thint 1\n\t\tcase <-time.After(max"},
-		{"\tdeleted, err := unlock.Run", "\tl.client.Publish(ctx, key(l.name)+\":free\", \"\")\n\tdeleted, err := unlock.Run"}}},
+		{"\tdeleted, err := l.release", "\tl.client.Publish(ctx, key(l.name)+\":free\", \"\")\n\tdeleted, err := l.release"}}},
 	{exercise: 4, name: "fifty attempts", breaks: "holder-crash", edits: []edit{{waitLoop, `	for range 50 {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
 			return err

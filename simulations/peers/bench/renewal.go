@@ -44,12 +44,15 @@ func renewalsOf(t *testing.T, c contestant, addrs []string, many int, lease time
 		require.NoError(t, err)
 		require.True(t, taken)
 	}
-	result := held{c.name, 0, float64(runtime.NumGoroutine()-goroutines) / float64(many), max(0, memory()-bytes) / float64(many) / 1024}
+	result := held{name: c.name}
 	if c.renews {
 		before := p.wire.snapshot()
 		time.Sleep(lease)
 		result.commands = float64(p.wire.snapshot().since(before).commands) / lease.Seconds() * 1000 / float64(many)
+		time.Sleep(lease / 6) // between two renewals; a watchdog may have no goroutine before the first one
 	}
+	result.goroutines = max(0, float64(runtime.NumGoroutine()-goroutines)) / float64(many)
+	result.kilobytes = max(0, memory()-bytes) / float64(many) / 1024
 	for _, lock := range locks {
 		require.NoError(t, lock.Unlock(t.Context()))
 	}
