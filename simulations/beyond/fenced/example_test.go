@@ -11,20 +11,34 @@ import (
 	"redislocklab/simulations/beyond/fenced"
 )
 
-// pay holds the lock while it calls the bank. The context ends when the lock is lost, and the store
-// refuses a write after that.
-func pay(ctx context.Context, lock *fenced.Lock, account *fenced.Store) error {
+// account is the data that the lock protects.
+type account struct {
+	fenced.Store
+	balance int
+}
+
+// pay withdraws 30 for the payment id. Its read registers the fencing token, so the write succeeds
+// only if no other holder has changed the balance since. After ErrStale the bank may have been
+// asked already: call pay again with the same id.
+func pay(ctx context.Context, lock *fenced.Lock, a *account, id string) error {
 	if err := lock.Lock(ctx, 10*time.Second); err != nil {
 		return err
 	}
 	defer lock.Unlock(ctx)
-	if err := askTheBank(lock.Context()); err != nil {
+	token := lock.FencingToken()
+	var balance int
+	if err := a.Read(token, func() { balance = a.balance }); err != nil {
 		return err
 	}
-	return account.Write(lock.FencingToken(), func() { fmt.Println("paid") })
+	if err := askTheBank(lock.Context(), id); err != nil {
+		return err
+	}
+	return a.Write(token, func() { a.balance = balance - 30 })
 }
 
-func askTheBank(ctx context.Context) error { return ctx.Err() }
+// askTheBank stands for a call to another service, which a fencing token does not protect. The
+// bank has to recognize a repeated request by its idempotency key.
+func askTheBank(ctx context.Context, idempotencyKey string) error { return ctx.Err() }
 
 // start starts an embedded Redis, so that the example needs no server.
 func start() (*miniredis.Miniredis, *redis.Client) {
@@ -40,11 +54,33 @@ func ExampleLock() {
 	defer server.Close()
 	defer client.Close()
 
-	fmt.Println(pay(context.Background(), fenced.New(client, "order:42"), new(fenced.Store)))
+	savings := &account{balance: 100}
+	err := pay(context.Background(), fenced.New(client, "account:42"), savings, "payment:7")
+	fmt.Println(savings.balance, err)
 
 	// Output:
-	// paid
-	// <nil>
+	// 70 <nil>
+}
+
+// A and B read the same balance. B's read registers token 2, so the store refuses A's write although
+// B has not written yet.
+func ExampleStore_Read() {
+	var store fenced.Store
+	balance := 100
+	var seenByA, seenByB int
+
+	fmt.Println("A reads:", store.Read(1, func() { seenByA = balance }))
+	fmt.Println("B reads:", store.Read(2, func() { seenByB = balance }))
+	fmt.Println("A withdraws:", store.Write(1, func() { balance = seenByA - 30 }))
+	fmt.Println("B withdraws:", store.Write(2, func() { balance = seenByB - 30 }))
+	fmt.Println("balance:", balance)
+
+	// Output:
+	// A reads: <nil>
+	// B reads: <nil>
+	// A withdraws: store: a newer fencing token has been here: 1 came after 2
+	// B withdraws: <nil>
+	// balance: 70
 }
 
 // A resumes late and writes with its old token, which the store refuses.

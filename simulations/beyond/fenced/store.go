@@ -6,26 +6,44 @@ import (
 	"sync"
 )
 
-// ErrStale: a write with a newer fencing token was accepted before.
+// ErrStale means that the store has accepted a read or a write with a newer fencing token.
 var ErrStale = errors.New("store: a newer fencing token has been here")
 
-// Store is a resource that refuses late writes. It compares the token and writes in one atomic
-// step; a database does that with a condition: UPDATE ... WHERE fence <= $1. The zero value is
-// ready to use, and safe for concurrent use.
+// Store guards the data of one lock. Once a holder has read or written, the store refuses all
+// earlier holders. The zero value is ready to use, and safe for concurrent use.
+//
+// A Store cannot distinguish two holders with the same token, which Redis can issue after a
+// failover. A write on the condition of a version is safe even then; simulations/docs/fencing.md
+// has the SQL for both methods.
 type Store struct {
 	mu     sync.Mutex
 	newest int64
 }
 
-// Write calls write. It returns ErrStale instead if it has accepted a newer token before, or if
-// token is 0, which a process without the lock has. A holder may write several times.
+// Read registers token and calls read, in one atomic step, so that no earlier holder can change
+// the data afterwards. It returns ErrStale instead in the same cases as Write. A holder may read
+// several times. The function read must not call the store.
+func (s *Store) Read(token int64, read func()) error {
+	return s.access(token, read)
+}
+
+// Write registers token and calls write, in one atomic step. It returns ErrStale instead if a
+// newer token is registered, or if token is 0, which a process without the lock has. A holder may
+// write several times. The function write must not call the store.
+//
+// If the write depends on an earlier read, make that read with Read and the same token. Otherwise
+// two holders can read the same value and write in the order of their tokens, which loses an update.
 func (s *Store) Write(token int64, write func()) error {
+	return s.access(token, write)
+}
+
+func (s *Store) access(token int64, operation func()) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if token < max(s.newest, 1) {
 		return fmt.Errorf("%w: %d came after %d", ErrStale, token, s.newest)
 	}
 	s.newest = token
-	write()
+	operation()
 	return nil
 }

@@ -1,6 +1,7 @@
 package fenced_test
 
 import (
+	"runtime"
 	"sync"
 	"testing"
 
@@ -37,4 +38,40 @@ func TestStoreIsAtomic(t *testing.T) {
 	writers.Wait()
 	require.IsIncreasing(t, written)
 	require.Contains(t, written, int64(100))
+}
+
+func TestReadRegistersTheToken(t *testing.T) {
+	var store fenced.Store
+	accepted := func() {}
+	refused := func() { t.Error("the store ran an operation with a stale token") }
+
+	require.ErrorIs(t, store.Read(0, refused), fenced.ErrStale, "0 is the token of a process without the lock")
+	require.NoError(t, store.Read(2, accepted))
+	require.ErrorIs(t, store.Read(1, refused), fenced.ErrStale)
+	require.ErrorIs(t, store.Write(1, refused), fenced.ErrStale)
+	require.NoError(t, store.Read(2, accepted), "a holder may read more than once")
+	require.NoError(t, store.Write(3, accepted))
+	require.ErrorIs(t, store.Read(2, refused), fenced.ErrStale)
+}
+
+func TestConcurrentHoldersLoseNoUpdate(t *testing.T) {
+	var store fenced.Store
+	var counter, writes int
+	var holders sync.WaitGroup
+	for token := range int64(101) {
+		holders.Go(func() {
+			var seen int
+			if err := store.Read(token, func() { seen = counter }); err != nil {
+				return
+			}
+			runtime.Gosched()
+			_ = store.Write(token, func() {
+				counter = seen + 1
+				writes++
+			})
+		})
+	}
+	holders.Wait()
+	require.Positive(t, writes)
+	require.Equal(t, writes, counter)
 }
