@@ -9,7 +9,8 @@ import (
 
 // The holder checks its lock, is paused for longer than the lease, and then writes. A process can be
 // paused between any check and the write after it, so no lock with a lease can prevent this. The
-// resource has to refuse the late write, by comparing fencing tokens.
+// resource has to refuse the late write, by comparing fencing tokens. This race has no reads: if a write
+// depends on one, the resource has to register the token at the read too.
 var stopTheWorld = world.Scenario{
 	Name:  "stop-the-world",
 	What:  "the process is paused between its check and its write",
