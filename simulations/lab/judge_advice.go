@@ -87,13 +87,16 @@ func adviceIfItHolds(c userlock.Conclusion) string {
 		}
 		return "", false
 	}
-	text, race := "The lock is safe for writes to a store that checks its fencing token.", ""
+	text := "The lock is safe for data in a store that checks and registers its fencing token on every read and write. " +
+		"The token does not protect calls to other services."
+	race := ""
 	if example, found := breaks(judge.Exclusion, judge.Told); found {
 		text, race = "The lock is safe for work that ends well within its lease, and that may sometimes be done twice. "+
 			"Longer work needs a lock that renews its lease, such as stage 5: `"+commands.Make("lesson", "5")+"`", example
 	} else if example, found := breaks(judge.Fenced); found {
 		text, race = "The lock is safe for work of any length that may sometimes be done twice. "+
-			"Work that must never be done twice needs a fencing token: `"+commands.Make("beyond")+"`", example
+			"Data that must never be wrong needs a version check, or a fencing token on every read and write. "+
+			"A call to another service needs an idempotency key: `"+commands.Make("beyond")+"`", example
 	}
 	if race == "" {
 		return text
