@@ -9,6 +9,7 @@ var mutants = []mutant{
 	{"a counter that expires", "fenced/lock.lua", "  return {0,", "  redis.call('PEXPIRE', KEYS[3], ARGV[2])\n  return {0,", "./fenced", "TestCounterHasNoTTL"},
 	{"a store that compares only for equality", "fenced/store.go", "token < max(s.newest, 1)", "token == s.newest", "./fenced", "TestStoreRefusesOlderTokens"},
 	{"a store that forgets", "fenced/store.go", "	s.newest = token\n", "", "./fenced", "TestStoreRefusesOlderTokens"},
+	{"a read that registers no token", "fenced/store.go", "return s.access(token, read)", "read(); return nil", "./fenced", "TestWithdrawalsWithTokenOnReadsAndWrites"},
 	{"half is enough", "quorum/nodes.go", "len(l.nodes)/2 + 1", "(len(l.nodes) + 1) / 3", ".", "TestScenarios"},
 	{"all are needed", "quorum/nodes.go", "len(l.nodes)/2 + 1", "len(l.nodes)", "./quorum", "TestMajorityIsEnough"},
 	{"a failed attempt is not released", "quorum/lock.go", "	l.runOnAll(ctx, lease, unlock)\n", "", "./quorum", "TestSplitVoteIsReleased"},

@@ -40,12 +40,17 @@ func (l *Lock) attemptAsync(ctx context.Context, lease *lease, try attempt) (tak
 	case got := <-done:
 		return got.taken, got.taken || got.err != nil, got.err
 	case <-ctx.Done():
-		err := fmt.Errorf("lock: gave up: %w", ctx.Err())
-		if lastErr := lease.lastErr.Load(); lastErr != nil {
-			err = errors.Join(err, *lastErr)
-		}
-		return false, false, err
+		return false, false, gaveUp(ctx, lease)
 	}
+}
+
+// gaveUp returns the error of ctx, joined with that of the last request if it failed.
+func gaveUp(ctx context.Context, lease *lease) error {
+	err := fmt.Errorf("lock: gave up: %w", ctx.Err())
+	if lastErr := lease.lastErr.Load(); lastErr != nil {
+		return errors.Join(err, *lastErr)
+	}
+	return err
 }
 
 // growStack only saves time. The stack of a new goroutine is too small for go-redis, and Go
