@@ -3,7 +3,7 @@ package judge
 import "time"
 
 // Holder is a process as the judge sees it. Only the judge changes the fields marked *. The others are
-// also changed by the world, which runs the process.
+// also changed by package world, which calls the lock. The scheduler neither reads nor writes them.
 type Holder struct {
 	Name string
 	TTL  time.Duration // of the last call of TryLock or Lock

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
@@ -14,7 +15,7 @@ import (
 
 // The calls of a lock. Each reports to the judge what the lock returned.
 
-func (a *Actor) tryLock(t *runToken, ttl time.Duration) error {
+func (a *Actor) tryLock(t *sim.RunToken, ttl time.Duration) error {
 	a.holder.TTL = ttl
 	a.world.judge.BeginAcquire(&a.holder)
 	var taken bool
@@ -34,14 +35,14 @@ func (a *Actor) tryLock(t *runToken, ttl time.Duration) error {
 // errLockReturned is the cause with which the context of a call of Lock ends, as soon as the call has returned.
 var errLockReturned = errors.New("Lock has returned")
 
-func (a *Actor) waitLock(t *runToken, ttl, timeLimit time.Duration) error {
+func (a *Actor) waitLock(t *sim.RunToken, ttl, timeLimit time.Duration) error {
 	timeLimit += time.Microsecond // so that it never ends together with a pause of the lock: select would choose at random
 	call, end := context.WithCancelCause(a.ctx)
 	ctx, cancel := context.WithTimeout(call, timeLimit)
 	defer cancel()
 	defer end(errLockReturned) // before cancel, so that this is the cause
 	since := a.world.now()
-	a.call.unanswered, a.lateCommands = false, 0
+	a.process.Unanswered, a.lateCommands = false, 0
 	a.holder.TTL, a.holder.Waits, a.holder.BudgetEnd = ttl, true, since+timeLimit
 	a.world.judge.BeginAcquire(&a.holder)
 	var err error
@@ -51,7 +52,7 @@ func (a *Actor) waitLock(t *runToken, ttl, timeLimit time.Duration) error {
 		a.enter()
 	} else {
 		a.recordError("Lock", err)
-		if !a.call.unanswered && !a.holder.Far {
+		if !a.process.Unanswered && !a.holder.Far {
 			a.world.judge.GaveUp(&a.holder, since, timeLimit)
 		}
 	}
@@ -76,8 +77,8 @@ func (a *Actor) excuseDelay(since time.Duration, err error) {
 	}
 }
 
-func (a *Actor) unlock(t *runToken, ctx context.Context) error {
-	a.holder.Inside, a.call.unanswered = false, false
+func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
+	a.holder.Inside, a.process.Unanswered = false, false
 	var err error
 	sent := a.runLock(t, func() { err = a.lock.Unlock(ctx) })
 	switch {
@@ -88,7 +89,7 @@ func (a *Actor) unlock(t *runToken, ctx context.Context) error {
 		a.recordError(trace.UnlockWithEndedContext, err)
 	default:
 		a.recordError("Unlock", err)
-		if sent && !a.call.unanswered {
+		if sent && !a.process.Unanswered {
 			a.world.judge.UnlockFailed(&a.holder)
 		}
 	}
@@ -97,19 +98,19 @@ func (a *Actor) unlock(t *runToken, ctx context.Context) error {
 
 // runLock runs code of the lock, without the run token. It reports whether the process has sent a command
 // meanwhile.
-func (a *Actor) runLock(t *runToken, code func()) (sent bool) {
-	before := a.call.steps
-	t.release()
+func (a *Actor) runLock(t *sim.RunToken, code func()) (sent bool) {
+	before := a.process.StepsTaken()
+	t.Release()
 	code()
-	t.yield("return")
-	sent = a.call.steps > before
+	t.YieldReturn()
+	sent = a.process.StepsTaken() > before
 	a.world.judge.Returned(&a.holder, sent)
 	return sent
 }
 
 // enter begins the critical section.
 func (a *Actor) enter() {
-	a.addToHistory(a.world.now(), "", "inside")
+	a.process.AddToHistory(a.world.now(), "", "inside")
 	a.world.judge.Acquired(&a.holder)
 	if f, ok := a.lock.(locks.Fencer); ok {
 		a.holder.Fence, a.holder.Fences = f.FencingToken(), true
@@ -125,16 +126,16 @@ func (a *Actor) enter() {
 // paused does not notice before it resumes.
 func (a *Actor) watchLoss(held context.Context, epoch int) {
 	defer bubble.Catch()
-	t := a.newRunToken()
-	defer t.release()
+	t := a.process.NewRunToken()
+	defer t.Release()
 	select {
 	case <-held.Done():
 	case <-a.ctx.Done():
 		return
 	}
-	t.yield("told")
+	t.Yield("told")
 	if a.holder.Inside && a.holder.Epoch == epoch {
-		a.addToHistory(a.world.now(), "", "told")
+		a.process.AddToHistory(a.world.now(), "", "told")
 		cause := ""
 		if context.Cause(held) == errLockReturned {
 			cause = "the context passed to Lock has ended"
@@ -144,17 +145,17 @@ func (a *Actor) watchLoss(held context.Context, epoch int) {
 }
 
 // write changes the protected resource, if the process is in the critical section.
-func (a *Actor) write(t *runToken) {
+func (a *Actor) write(t *sim.RunToken) {
 	if a.holder.Inside {
-		t.yieldStep(Write)
-		a.addToHistory(a.world.now(), "", "write") // the process acts differently before and after it
+		t.YieldStep(Write, "")
+		a.process.AddToHistory(a.world.now(), "", "write") // the process acts differently before and after it
 		a.world.judge.Writes(&a.holder)
 	}
 }
 
 func (a *Actor) hasPendingCommand() bool {
-	steps := a.world.schedulableSteps(a)
-	return len(steps) > 0 && steps[0].point != Write
+	steps := a.process.SchedulableSteps()
+	return len(steps) > 0 && steps[0].Point != Write
 }
 
 func (a *Actor) recordError(call string, err error) {
@@ -162,14 +163,8 @@ func (a *Actor) recordError(call string, err error) {
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
 		text = "gave up"
-	case errors.Is(err, errNoReply):
+	case errors.Is(err, sim.ErrNoReply):
 		text = "no reply"
 	}
-	a.record(trace.Event{Kind: trace.Failed, Call: call, Error: text})
-}
-
-// record adds an event to the trace, and to the history of the process.
-func (a *Actor) record(e trace.Event) {
-	a.addToHistory(a.world.now(), e.Node, string(e.Kind)+e.Call+e.Error)
-	a.world.judge.Record(&a.holder, e)
+	a.process.Record(trace.Event{Kind: trace.Failed, Call: call, Error: text})
 }

@@ -41,14 +41,6 @@ type Node struct {
 	name  string // "" if it is the only one
 }
 
-// writes returns how often the keys have been written; 0 for a real server, which does not tell.
-func (n *Node) writes(keys []string) int {
-	if counter, ok := n.Redis.(interface{ Writes(keys ...string) int }); ok {
-		return counter.Writes(keys...)
-	}
-	return 0
-}
-
 // Detach stops the replication: the node's replica receives no more writes.
 func (n *Node) Detach() {
 	n.world.judge.Record(nil, trace.Event{Kind: trace.Detached, Node: n.name})
@@ -73,7 +65,7 @@ func (n *Node) JumpClock(d time.Duration) {
 func (n *Node) applyFault(event trace.Event, fault func()) {
 	n.world.judge.Observe(nil)
 	fault()
-	n.world.waitUntilIdle() // clients notice that their connection is closed
+	n.world.runtime.WaitUntilIdle() // clients notice that their connection is closed
 	event.Node = n.name
 	n.world.judge.ServerFault(n.index, event)
 }

@@ -57,7 +57,7 @@ func (p *prober) admits() bool {
 			_ = lock.Unlock(ctx)
 		}
 	}()
-	p.world.clock.Still(p.world.activity)
+	p.world.clock.Still(p.world.runtime.Activity)
 	return acquired.Load()
 }
 

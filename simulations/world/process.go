@@ -4,13 +4,14 @@ import (
 	"context"
 	"time"
 
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/locks"
 )
 
 // Process is an Actor as its program sees it. See World.ByStep.
 type Process struct {
 	actor *Actor
-	token *runToken
+	token *sim.RunToken
 }
 
 // Waits reports whether its lock has Lock(ctx, ttl).

@@ -1,11 +1,8 @@
 package world
 
 import (
-	"cmp"
 	"slices"
 	"time"
-
-	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -36,17 +33,17 @@ func (w *World) RunScenario(s Scenario, nth int) (offered, struck bool) {
 	if s.Waits && !waits || s.Renews && !renews || s.Nodes > len(w.Redis) {
 		return false, false
 	}
-	w.faultStep = nth
+	w.runtime.FaultStep = nth
 	s.play(w)
 	w.judge.End()
-	return true, w.faultInjected
+	return true, w.runtime.FaultInjected
 }
 
 // Advance lets d pass. Whatever becomes due meanwhile happens in order.
-func (w *World) Advance(d time.Duration) { w.runClock(w.clock.Scaled(d)) }
+func (w *World) Advance(d time.Duration) { w.runtime.RunClock(w.clock.Scaled(d)) }
 
 // AwaitHandoff lets as much time pass as a free lock may take to reach a waiter.
-func (w *World) AwaitHandoff() { w.runClock(judge.Promptly) }
+func (w *World) AwaitHandoff() { w.runtime.RunClock(judge.Promptly) }
 
 // LetLeaseEnd lets time pass until the lock is free, and one second more.
 func (w *World) LetLeaseEnd() {
@@ -55,7 +52,7 @@ func (w *World) LetLeaseEnd() {
 		if w.judge.Owner() == nil {
 			break
 		}
-		w.runClock(w.judge.NextEnd() - w.now())
+		w.runtime.RunClock(w.judge.NextEnd() - w.now())
 	}
 	w.Advance(time.Second)
 }
@@ -120,25 +117,4 @@ func (w *World) Lacks() string {
 		}
 	}
 	return ""
-}
-
-// driver decides which process runs next: a Scenario, or the caller of Steps.
-type driver interface {
-	judge.Driver
-	autoResume(s *step) bool                // whether the step resumes without being chosen
-	replyTimeout(redis.Cmder) time.Duration // how long a client waits for a lost reply
-}
-
-func (w *World) setDriver(d driver) { w.driver, w.judge.Driver = d, d }
-
-// scenarioDriver resumes every process that can run, until the scenario makes its next call.
-type scenarioDriver struct{ *World }
-
-func (scenarioDriver) autoResume(*step) bool        { return true }
-func (scenarioDriver) Hesitates(*judge.Holder) bool { return false }
-func (scenarioDriver) Excuses(*judge.Holder) bool   { return false }
-
-// replyTimeout is that of the client. If it would wait for ever, the connection breaks as soon as for others.
-func (d scenarioDriver) replyTimeout(cmd redis.Cmder) time.Duration {
-	return d.clock.Scaled(cmp.Or(readTimeoutOf(cmd), readTimeout))
 }

@@ -23,7 +23,7 @@ func (s *Steps) State(forgets bool) (state State) {
 	var writers []*judge.Holder // processes that may still write
 	for _, a := range s.actors {
 		known := ""
-		if a.call.steps > 0 && !a.holder.Dead && !(forgets && a.view().Ended()) {
+		if a.process.Began() && !a.holder.Dead && !(forgets && a.view().Ended()) {
 			known = mask(s.historyOf(a))
 			if !a.wrote {
 				writers = append(writers, &a.holder)
@@ -38,4 +38,13 @@ func (s *Steps) State(forgets bool) (state State) {
 		state.Shared += fmt.Sprintln("node", n.name) + strings.Join(keys, "\n")
 	}
 	return state
+}
+
+// historyOf is the history of a process, with the rest of its time limit.
+func (w *World) historyOf(a *Actor) string {
+	history := a.process.History(w.Counts)
+	if a.holder.Waits {
+		return fmt.Sprintln("waits", a.holder.BudgetEnd-w.now()) + history
+	}
+	return history
 }

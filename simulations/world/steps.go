@@ -1,11 +1,9 @@
 package world
 
 import (
-	"strings"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 )
@@ -16,12 +14,9 @@ type Steps struct{ *World }
 // ByStep starts a program in every process. Each waits at its first step until the caller takes it.
 func (w *World) ByStep(program func(*Process)) *Steps {
 	s := &Steps{w}
-	w.setDriver(s)
+	w.setDriver(stepsDriver{baseDriver{w}, s})
 	for _, a := range w.actors {
-		a.startCall("its program", func(t *runToken) {
-			t.yieldStep("begin")
-			program(&Process{a, t})
-		})
+		a.process.StartProgram(func(t *sim.RunToken) { program(&Process{a, t}) })
 	}
 	return s
 }
@@ -30,36 +25,7 @@ func (w *World) ByStep(program func(*Process)) *Steps {
 // process has not begun, this starts its program as well. If it is paused, it only resumes. taken is false if
 // there is no such step, as for a lock that sends nothing.
 func (s *Steps) Take(actor, nth int, fault Fault) (taken bool) {
-	a := s.actors[actor]
-	if a.holder.Stopped {
-		a.Resume()
-		return true
-	}
-	if a.call.steps == 0 {
-		s.resume(s.schedulableSteps(a)[0])
-		s.runUntilBlocked()
-	}
-	if len(s.schedulableSteps(a)) <= nth {
-		return false
-	}
-	switch s.faultStep = a.call.steps + 1; fault {
-	case NoFault:
-	case Crash:
-		if a.holder.Waits && a.call.steps > 1 { // before its first command, it cannot have been woken
-			s.judge.WakeUpLost(&a.holder)
-		}
-		a.Kill()
-		return true
-	case LoseRequest:
-		a.network.loseNext = true
-	default:
-		a.call.fault = fault
-	}
-	s.resume(s.schedulableSteps(a)[nth])
-	s.runUntilBlocked()
-	s.recordWatchedWrites()
-	a.call.fault = NoFault
-	return true
+	return s.actors[actor].process.Take(nth, fault)
 }
 
 // Sleep lets time pass until then, or until a goroutine reaches a yield point, a client gives up a command, or the
@@ -71,13 +37,7 @@ func (s *Steps) Sleep(then time.Duration) {
 	if deadline := s.nextDeadline(); deadline > 0 {
 		then = min(then, deadline)
 	}
-	select {
-	case <-s.arrived: // before now
-	default:
-	}
-	s.sleepUntilArrival(then - s.now())
-	s.runUntilBlocked()
-	s.recordWatchedWrites() // a key may have expired
+	s.runtime.Sleep(then)
 	s.judge.Observe(nil)
 	s.Judge()
 }
@@ -85,13 +45,7 @@ func (s *Steps) Sleep(then time.Duration) {
 // Interactions counts the interactions of processes that no key shows: messages, changes of a key that a
 // transaction watches, and commands that Redis blocks or wakes. If it has not changed during a step, the step
 // was local to its process and the keys.
-func (s *Steps) Interactions() int {
-	n := int(s.interactions.Load())
-	for _, r := range s.Redis {
-		n += r.Told()
-	}
-	return n
-}
+func (s *Steps) Interactions() int { return s.runtime.Interactions() }
 
 // IgnoreLostReplies limits the promise no-orphan to crashes.
 func (s *Steps) IgnoreLostReplies() { s.judge.IgnoreLostReplies() }
@@ -99,8 +53,8 @@ func (s *Steps) IgnoreLostReplies() { s.judge.IgnoreLostReplies() }
 // Judge judges the state after a step.
 func (s *Steps) Judge() {
 	s.judge.Step(
-		func(h *judge.Holder) bool { return h.Stopped || len(s.schedulableSteps(s.actor(h))) > 0 },
-		func(h *judge.Holder) bool { return !s.actor(h).inCall() },
+		func(h *judge.Holder) bool { return h.Stopped || len(s.actor(h).process.SchedulableSteps()) > 0 },
+		func(h *judge.Holder) bool { return !s.actor(h).process.InCall() },
 	)
 }
 
@@ -119,8 +73,8 @@ func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 	s.Advance(lease + time.Second)
 	s.judge.NotReleased()
 	for _, a := range s.actors {
-		if left := s.schedulableSteps(a); !a.holder.Dead && len(left) > 0 {
-			a.record(trace.Event{Kind: trace.StillSends, Command: s.traceCommandHead(left[0].point, left[0].firstArg)})
+		if left := a.process.SchedulableSteps(); !a.holder.Dead && len(left) > 0 {
+			a.process.Record(trace.Event{Kind: trace.StillSends, Command: s.runtime.TraceCommandHead(left[0].Point, left[0].FirstArg)})
 			s.judge.StillSends(&a.holder)
 		}
 	}
@@ -141,23 +95,12 @@ func (s *Steps) sendRemaining(lease time.Duration) (sent bool) {
 	return sent
 }
 
-func (s *Steps) actor(h *judge.Holder) *Actor { return s.actors[strings.Index(processNames, h.Name)] }
-
-// autoResume leaves commands and writes to Take, unless the client gives one up.
-func (s *Steps) autoResume(step *step) bool {
-	if d := step.deadline(); d > 0 && s.now() >= d {
-		step.timedOut = true
-	}
-	return !step.schedulable || step.timedOut
-}
-
-// replyTimeout is zero: the connection breaks at once, so that lost replies take no time.
-func (s *Steps) replyTimeout(redis.Cmder) time.Duration { return 0 }
+func (s *Steps) actor(h *judge.Holder) *Actor { return s.actors[h.Name[0]-'A'] }
 
 // Hesitates reports whether a process has a command to send, and others run first.
 func (s *Steps) Hesitates(h *judge.Holder) bool {
 	a := s.actor(h)
-	return a.call.steps > 0 && a.hasPendingCommand()
+	return a.process.Began() && a.hasPendingCommand()
 }
 
 // Excuses reports whether a process is paused: no lock can reach it then.

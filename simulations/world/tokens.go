@@ -12,6 +12,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/token"
 	"redislocklab/simulations/trace"
 )
@@ -23,11 +24,27 @@ type sentToken struct {
 	time  string // "": it contains none. Otherwise the token can mean something else than another one
 }
 
+// labels shows each token in the trace as the name of its owner.
+type labels struct{ world *World }
+
+func (l labels) Register(p *sim.Process, cmd redis.Cmder) {
+	l.world.registerTokens(l.world.actorOf(p), cmd)
+}
+
+func (l labels) Argument(value string) string { return l.world.labelToken(value) }
+
+func (l labels) Reply(_ redis.Cmder, value string) string {
+	if label := l.world.labelToken(value); label != value || len(value) < token.MinLength {
+		return label
+	}
+	return "a token"
+}
+
 // registerTokens remembers whose the tokens in a command are. The name of the command and the argument after
 // it, usually the key, are none.
 func (w *World) registerTokens(a *Actor, cmd redis.Cmder) {
 	for i, arg := range cmd.Args() {
-		value := argText(arg)
+		value := sim.ArgText(arg)
 		if at := strings.LastIndexByte(value, ':') + 1; strings.Contains(value[:at], w.lockName) && isRandom(value[at:]) {
 			value = value[at:] // of a key such as "latch:{order}:4KH2"
 		}

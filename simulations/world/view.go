@@ -20,7 +20,7 @@ type ProcessView struct {
 	judge.Holder
 	Began   bool     // it has taken a step
 	Calls   bool     // its program runs
-	Exposed bool     // a command of another process may affect it at once: see exposed
+	Exposed bool     // a command of another process may affect it at once: it waits in Redis, or watches keys
 	Piped   bool     // it has sent its next command already, in a pipeline: no fault can come before it
 	Steps   []string // that it can take: commands in order of arrival, then Write
 }
@@ -46,15 +46,12 @@ func (s *Steps) View() View {
 }
 
 func (a *Actor) view() ProcessView {
-	seen := ProcessView{Holder: a.holder, Began: a.call.steps > 0, Calls: a.inCall(), Exposed: a.exposed(), Piped: a.pipelining}
-	for _, step := range a.world.schedulableSteps(a) {
-		seen.Steps = append(seen.Steps, step.point)
+	seen := ProcessView{Holder: a.holder, Began: a.process.Began(), Calls: a.process.InCall(), Exposed: a.process.Exposed(), Piped: a.process.Pipelining()}
+	for _, step := range a.process.SchedulableSteps() {
+		seen.Steps = append(seen.Steps, step.Point)
 	}
 	if !seen.Began { // its first command may go to any server
-		seen.Steps = slices.Repeat(seen.Steps, len(a.clients))
+		seen.Steps = slices.Repeat(seen.Steps, len(a.process.Clients))
 	}
 	return seen
 }
-
-// exposed reports whether the process waits in Redis, or watches keys for a transaction.
-func (a *Actor) exposed() bool { return a.watching || a.executing.Load() > 0 }

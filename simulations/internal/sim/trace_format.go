@@ -1,4 +1,4 @@
-package world
+package sim
 
 import (
 	"encoding"
@@ -10,16 +10,15 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/token"
 	"redislocklab/simulations/trace"
 )
 
 // traceCommand is a command as the trace shows it, without its reply.
-func (w *World) traceCommand(cmd redis.Cmder) trace.Command {
-	c := w.traceCommandHead(cmd.Name(), firstArg(cmd))
+func (rt *Runtime) traceCommand(cmd redis.Cmder) trace.Command {
+	c := rt.TraceCommandHead(cmd.Name(), firstArg(cmd))
 	for i, arg := range cmd.Args() {
 		if i > 0 {
-			c.Args = append(c.Args, w.labelToken(argText(arg)))
+			c.Args = append(c.Args, rt.Labels.Argument(ArgText(arg)))
 		}
 	}
 	return c
@@ -27,21 +26,21 @@ func (w *World) traceCommand(cmd redis.Cmder) trace.Command {
 
 // traceCommand is the command, or EXEC with those that it executes, without replies.
 func (r *roundTrip) traceCommand() trace.Command {
-	c := r.actor.world.traceCommand(r.cmd)
+	c := r.process.rt.traceCommand(r.cmd)
 	if r.isTransaction() {
 		for _, cmd := range r.cmds[1 : len(r.cmds)-1] {
-			c.Transaction = append(c.Transaction, r.actor.world.traceCommand(cmd))
+			c.Transaction = append(c.Transaction, r.process.rt.traceCommand(cmd))
 		}
 	}
 	return c
 }
 
-// traceCommandHead is traceCommand for a pending step, of which only this is known.
-func (w *World) traceCommandHead(name, firstArg string) trace.Command {
-	return trace.Command{Name: name, Script: w.scriptName(name, firstArg)}
+// TraceCommandHead is traceCommand for a pending step, of which only this is known.
+func (rt *Runtime) TraceCommandHead(name, firstArg string) trace.Command {
+	return trace.Command{Name: name, Script: rt.scriptName(name, firstArg)}
 }
 
-func (w *World) traceReply(cmd redis.Cmder, err error) trace.Reply {
+func (rt *Runtime) traceReply(cmd redis.Cmder, err error) trace.Reply {
 	switch {
 	case errors.Is(err, redis.Nil):
 		return trace.Reply{Nil: true}
@@ -56,12 +55,11 @@ func (w *World) traceReply(cmd redis.Cmder, err error) trace.Reply {
 		}
 		return trace.Reply{Error: true, Text: message}
 	}
-	value := replyText(cmd)
-	if label := w.labelToken(value); label != value || len(value) < token.MinLength {
-		return trace.Reply{Text: label}
-	}
-	return trace.Reply{Text: "a token"}
+	return trace.Reply{Text: rt.Labels.Reply(cmd, replyText(cmd))}
 }
+
+// OtherReply is the text of a reply that is no single value.
+const OtherReply = "done"
 
 func replyText(cmd redis.Cmder) string {
 	switch cmd := cmd.(type) {
@@ -89,19 +87,19 @@ func replyText(cmd redis.Cmder) string {
 		}
 		return "0"
 	}
-	return "done"
+	return OtherReply
 }
 
 // firstArg is the text of a script for EVAL, and its SHA-1 for EVALSHA.
 func firstArg(cmd redis.Cmder) string {
 	if args := cmd.Args(); len(args) > 1 {
-		return argText(args[1])
+		return ArgText(args[1])
 	}
 	return ""
 }
 
-// argText is an argument as the client sends it.
-func argText(arg any) string {
+// ArgText is an argument as the client sends it.
+func ArgText(arg any) string {
 	switch arg := arg.(type) {
 	case string: // fmt would copy a whole script
 		return arg

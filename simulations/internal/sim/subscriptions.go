@@ -1,4 +1,4 @@
-package world
+package sim
 
 import (
 	"cmp"
@@ -26,45 +26,45 @@ type messenger interface {
 
 // recordSubscriptions adds new subscriptions to the trace. Those of this moment can wait: while a command is in flight,
 // they are its effect, and follow it.
-func (w *World) recordSubscriptions(commandInFlight bool) {
+func (rt *Runtime) recordSubscriptions(commandInFlight bool) {
 	type subscription struct {
-		at    time.Duration
-		actor *Actor
-		event trace.Event
+		at      time.Duration
+		process *Process
+		event   trace.Event
 	}
 	var all []subscription
-	for _, a := range w.actors {
-		for i, n := range w.Redis {
+	for _, p := range rt.Processes {
+		for i, n := range rt.servers {
 			server, ok := n.Redis.(messenger)
 			if !ok {
 				continue
 			}
-			for _, s := range server.Subscriptions(a.clients[i])[a.subscriptionsRead[i]:] {
-				at := max(0, s.At.Sub(w.start))
-				if commandInFlight && at == w.now() {
+			for _, s := range server.Subscriptions(p.Clients[i])[p.subscriptionsRead[i]:] {
+				at := max(0, s.At.Sub(rt.Start))
+				if commandInFlight && at == rt.Now() {
 					break
 				}
-				a.subscriptionsRead[i]++
+				p.subscriptionsRead[i]++
 				event := trace.Event{Kind: trace.Unsubscribed, Node: n.name}
 				if s.Command != nil {
-					event.Kind, event.Command = trace.Subscribed, w.labelCommand(s.Command[0], s.Command[1:])
-				} else if !a.continuesToWait() {
+					event.Kind, event.Command = trace.Subscribed, rt.labelCommand(s.Command[0], s.Command[1:])
+				} else if !p.continuesToWait() {
 					continue
 				}
-				all = append(all, subscription{at, a, event})
+				all = append(all, subscription{at, p, event})
 			}
 		}
 	}
 	slices.SortStableFunc(all, func(a, b subscription) int { return cmp.Compare(a.at, b.at) })
 	for _, s := range all {
-		w.judge.RecordSubscription(s.at, &s.actor.holder, s.event)
+		rt.Observer.RecordEarlier(s.at, s.process, s.event)
 	}
 }
 
-// continuesToWait reports whether the process waits for the lock, and its call does not return now.
-func (a *Actor) continuesToWait() bool {
-	returns := func(s *step) bool { return s.actor == a && s.point == "return" }
-	return a.holder.Waits && !slices.ContainsFunc(a.world.pendingSteps(), returns)
+// continuesToWait reports whether the process waits for another one, and its call does not return now.
+func (p *Process) continuesToWait() bool {
+	returns := func(s *Step) bool { return s.Process == p && s.Point == Return }
+	return p.rt.Driver.Waits(p) && !slices.ContainsFunc(p.rt.PendingSteps(), returns)
 }
 
 // recordPublished adds the messages that the last command, a script, has published.
@@ -74,17 +74,17 @@ func (r *roundTrip) recordPublished() {
 		return
 	}
 	for _, publish := range server.TakePublished() {
-		command := r.actor.world.labelCommand(publish.Name, publish.Args)
+		command := r.process.rt.labelCommand(publish.Name, publish.Args)
 		command.Reply = publish.Reply
-		r.actor.world.judge.Record(&r.actor.holder, trace.Event{Kind: trace.Published, Command: command, Node: r.server.name})
+		r.process.rt.Observer.Record(r.process, trace.Event{Kind: trace.Published, Command: command, Node: r.server.name})
 	}
 }
 
 // labelCommand is a command as the trace shows it.
-func (w *World) labelCommand(name string, args []string) trace.Command {
+func (rt *Runtime) labelCommand(name string, args []string) trace.Command {
 	c := trace.Command{Name: name}
 	for _, arg := range args {
-		c.Args = append(c.Args, w.labelToken(arg))
+		c.Args = append(c.Args, rt.Labels.Argument(arg))
 	}
 	return c
 }

@@ -1,4 +1,4 @@
-package world
+package sim
 
 import "context"
 
@@ -9,8 +9,8 @@ func (r *roundTrip) isTransaction() bool { return r.cmds[0].Name() == "multi" }
 // executePipeline has the server execute the commands of a pipeline, each in a step of its own. They have
 // been sent together, so no fault comes between them. It returns the first error, as go-redis does.
 func (r *roundTrip) executePipeline(ctx context.Context) (err error) {
-	r.actor.pipelining = true
-	defer func() { r.actor.pipelining = false }()
+	r.process.pipelining = true
+	defer func() { r.process.pipelining = false }()
 	for i, cmd := range r.cmds {
 		if i > 0 {
 			r.token.yieldPipelined(cmd.Name(), firstArg(cmd))

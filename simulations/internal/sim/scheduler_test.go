@@ -1,4 +1,4 @@
-package world
+package sim
 
 import (
 	"testing"
@@ -9,12 +9,12 @@ import (
 // A command that wakes a process in BLPOP is recorded before the command that it woke, in whatever order Go
 // runs the two goroutines.
 func TestTheCauseResumesBeforeWhatItWoke(t *testing.T) {
-	release, woken := &step{inFlight: true, token: &runToken{}}, &step{inFlight: true, wokenByOther: true, token: &runToken{}}
-	for _, order := range [][]*step{{release, woken}, {woken, release}} {
-		w := new(World)
+	release, woken := &Step{inFlight: true, token: &RunToken{}}, &Step{inFlight: true, wokenByOther: true, token: &RunToken{}}
+	for _, order := range [][]*Step{{release, woken}, {woken, release}} {
+		rt := new(Runtime)
 		for _, s := range order {
-			w.addStep(s)
+			rt.addStep(s)
 		}
-		require.Same(t, release, w.nextStep())
+		require.Same(t, release, rt.nextStep())
 	}
 }

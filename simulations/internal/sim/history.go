@@ -1,4 +1,4 @@
-package world
+package sim
 
 import (
 	"crypto/sha1"
@@ -12,15 +12,18 @@ import (
 )
 
 // observation is something that a process has done or received. All of them together decide what it does
-// next, because the code of a lock sees nothing else.
+// next, because it sees nothing else, unless it shares memory with other processes.
 type observation struct {
 	at   time.Duration
 	node string // name of the server that it came from; "" if there is only one, or none was involved
 	what string
 }
 
-func (a *Actor) addToHistory(at time.Duration, node, what string) {
-	a.history = append(a.history, observation{at, node, what})
+// AddToHistory adds an observation, if the runtime keeps histories.
+func (p *Process) AddToHistory(at time.Duration, node, what string) {
+	if p.rt.KeepHistory {
+		p.history = append(p.history, observation{at, node, what})
+	}
 }
 
 // commandWithReply is a command for the history. EVAL becomes EVALSHA: the difference is only whether another
@@ -35,13 +38,13 @@ func commandWithReply(cmd redis.Cmder) string {
 
 // recordMessages adds new messages of subscriptions to the histories, even if no goroutine has received them
 // yet. waiting are the steps that were pending before: a message has not caused them, and the history says so.
-func (w *World) recordMessages(waiting []*step) {
-	for _, a := range w.actors {
-		for i, n := range w.Redis {
-			for _, message := range n.Heard(a.clients[i])[a.messagesRead[i]:] {
-				a.messagesRead[i]++
-				hadStep := slices.ContainsFunc(waiting, func(s *step) bool { return s.actor == a })
-				a.addToHistory(w.now(), n.name, fmt.Sprint(message, hadStep))
+func (rt *Runtime) recordMessages(waiting []*Step) {
+	for _, p := range rt.Processes {
+		for i, n := range rt.servers {
+			for _, message := range n.Heard(p.Clients[i])[p.messagesRead[i]:] {
+				p.messagesRead[i]++
+				hadStep := slices.ContainsFunc(waiting, func(s *Step) bool { return s.Process == p })
+				p.AddToHistory(rt.Now(), n.name, fmt.Sprint(message, hadStep))
 			}
 		}
 	}
@@ -49,40 +52,39 @@ func (w *World) recordMessages(waiting []*step) {
 
 // watch has the keys of one WATCH.
 type watch struct {
-	server *Node
+	server *server
 	keys   []string
 	writes int // to these keys, at the time of WATCH
 }
 
 // recordWatchedWrites adds to the history of a process that a key has been written since its WATCH: its EXEC
 // fails then, even if the key is as before again. Call it after every step.
-func (s *Steps) recordWatchedWrites() {
-	for _, a := range s.actors {
-		if slices.ContainsFunc(a.watches, func(w watch) bool { return w.server.writes(w.keys) != w.writes }) {
-			a.watches = nil
-			a.addToHistory(s.now(), "", "a watched key was written")
+func (rt *Runtime) recordWatchedWrites() {
+	for _, p := range rt.Processes {
+		if slices.ContainsFunc(p.watches, func(x watch) bool { return x.server.writes(x.keys) != x.writes }) {
+			p.watches = nil
+			p.AddToHistory(rt.Now(), "", "p watched key was written")
 		}
 	}
 }
 
-// historyOf is the history of a process and its pending steps, as text. Times are relative to now.
-func (w *World) historyOf(a *Actor) string {
+// History is the history of a process and its pending steps, as text. Times are relative to now. For byServer, see
+// historyByServer.
+func (p *Process) History(byServer bool) string {
+	rt := p.rt
 	var text strings.Builder
-	now := w.now()
-	if a.holder.Waits {
-		fmt.Fprintln(&text, "waits", a.holder.BudgetEnd-now)
+	now := rt.Now()
+	if p.plannedFault != NoFault {
+		fmt.Fprintln(&text, "fault", p.plannedFault)
 	}
-	if a.plannedFault != NoFault {
-		fmt.Fprintln(&text, "fault", a.plannedFault)
-	}
-	history := a.history
-	if w.Counts {
-		history = a.historyByServer()
+	history := p.history
+	if byServer {
+		history = p.historyByServer()
 	}
 	writeObservations(&text, history, now)
-	for _, step := range w.pendingSteps() {
-		if step.actor == a {
-			fmt.Fprintln(&text, step.point, step.firstArg, step.token.server, step.since-now)
+	for _, step := range rt.PendingSteps() {
+		if step.Process == p {
+			fmt.Fprintln(&text, step.Point, step.FirstArg, step.token.server, step.Since-now)
 		}
 	}
 	return text.String()
@@ -105,15 +107,15 @@ func writeObservations(text *strings.Builder, history []observation, now time.Du
 	}
 }
 
-// historyByServer is the history of a process whose lock only counts the answers of its servers (see
-// locks.Subject). Such a lock asks all of them at once, and most interleavings differ only in which server
+// historyByServer is the history of a process that only counts the answers of its servers.
+// Such a process asks all of them at once, and most interleavings differ only in which server
 // answered first. So observations between two events that other processes can see are sorted by server. After
 // the program has ended, a server counts only if a command to it is pending: the process has nothing else left.
-func (a *Actor) historyByServer() []observation {
-	history := slices.Clone(a.history)
-	if !a.inCall() {
+func (p *Process) historyByServer() []observation {
+	history := slices.Clone(p.history)
+	if !p.InCall() {
 		pending := map[string]bool{}
-		for _, step := range a.world.schedulableSteps(a) {
+		for _, step := range p.SchedulableSteps() {
 			pending[step.token.server] = true
 		}
 		history = slices.DeleteFunc(history, func(o observation) bool { return !pending[o.node] })

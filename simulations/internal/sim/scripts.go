@@ -1,4 +1,4 @@
-package world
+package sim
 
 import (
 	"strings"
@@ -10,11 +10,11 @@ import (
 // server does not know it, the text (EVAL). Both together are one step.
 
 // scriptName is the name of a script that is sent as its SHA-1 or its text; "" if it has none.
-func (w *World) scriptName(command, script string) string {
+func (rt *Runtime) scriptName(command, script string) string {
 	if command != "eval" && command != "evalsha" {
 		return ""
 	}
-	if name, ok := w.scriptNames[script]; ok {
+	if name, ok := rt.scriptNames[script]; ok {
 		return name
 	}
 	if command == "evalsha" {
@@ -31,27 +31,35 @@ func nameInScript(text string) string {
 	return name
 }
 
+// scriptKey returns the first key of a script; "" for other commands.
+func scriptKey(cmd redis.Cmder) string {
+	if args := cmd.Args(); len(args) > 3 && strings.HasPrefix(cmd.Name(), "eval") && ArgText(args[2]) != "0" {
+		return ArgText(args[3])
+	}
+	return ""
+}
+
 // scriptMissing reports whether the server does not know the script of an EVALSHA.
-func (a *Actor) scriptMissing(cmd redis.Cmder, err error) bool {
+func (p *Process) scriptMissing(cmd redis.Cmder, err error) bool {
 	if cmd.Name() != "evalsha" || err == nil || !strings.HasPrefix(err.Error(), "NOSCRIPT") {
 		return false
 	}
-	a.world.mu.Lock()
-	defer a.world.mu.Unlock()
-	a.requestedScript = firstArg(cmd)
+	p.rt.mu.Lock()
+	defer p.rt.mu.Unlock()
+	p.requestedScript = firstArg(cmd)
 	return true
 }
 
 // isRequestedScript reports whether cmd sends the text of the script that was missing.
-func (a *Actor) isRequestedScript(cmd redis.Cmder) bool {
-	a.world.mu.Lock() // two goroutines of a process may send commands at once
-	defer a.world.mu.Unlock()
-	if a.requestedScript == "" || cmd.Name() != "eval" {
+func (p *Process) isRequestedScript(cmd redis.Cmder) bool {
+	p.rt.mu.Lock() // two goroutines of a process may send commands at once
+	defer p.rt.mu.Unlock()
+	if p.requestedScript == "" || cmd.Name() != "eval" {
 		return false
 	}
 	name := nameInScript(firstArg(cmd))
-	a.world.scriptNames[a.requestedScript] = name
-	a.world.judge.NameScript(a.requestedScript, name)
-	a.requestedScript = ""
+	p.rt.scriptNames[p.requestedScript] = name
+	p.rt.Observer.NameScript(p.requestedScript, name)
+	p.requestedScript = ""
 	return true
 }

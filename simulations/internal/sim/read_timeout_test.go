@@ -1,4 +1,4 @@
-package world
+package sim
 
 import (
 	"testing"
@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The world must wait for a reply as long as the client does. A new version of go-redis can change this.
+// The runtime must wait for a reply as long as the client does. A new version of go-redis can change this.
 func TestReadTimeoutIsThatOfTheClient(t *testing.T) {
 	client := redis.NewClient(&redis.Options{Addr: miniredis.RunT(t).Addr()})
 	defer client.Close()
-	require.Equal(t, client.Options().ReadTimeout, readTimeout)
+	require.Equal(t, client.Options().ReadTimeout, DefaultReadTimeout)
 
 	commands, ctx := client.Pipeline(), t.Context() // a pipeline sends nothing before Exec
 	for _, test := range []struct {
@@ -28,6 +28,6 @@ func TestReadTimeoutIsThatOfTheClient(t *testing.T) {
 		{commands.BLPop(ctx, 0, "list"), 0},
 		{commands.LRange(ctx, "list", 0, 1), 5 * time.Second}, // of the same type as BLPop
 	} {
-		require.Equal(t, test.want, readTimeoutOf(test.cmd), test.cmd.String())
+		require.Equal(t, test.want, ReadTimeoutOf(test.cmd), test.cmd.String())
 	}
 }

@@ -1,0 +1,111 @@
+// Package sim is the runtime: it runs processes one step at a time, injects faults into their Redis commands, and
+// reports what happens. It knows nothing about locks. A Driver decides who runs, and an Observer receives the events
+// (observer.go). Packages world and appcheck provide both.
+//
+// # Scheduling
+//
+// The goroutines of a process stop at yield points: before a command is sent, after its reply, and wherever they call
+// Yield or YieldStep. The runtime waits until every goroutine is blocked. Then it gives the run token to one goroutine
+// that may resume, and waits again. A goroutine holds the token until it yields, or returns to the code under test. The
+// clock moves only when no goroutine may resume. So the same decisions always lead to the same run.
+//
+// # Where to start
+//
+// Read hook.go first: it takes one command to Redis and back. Then scheduler.go and run_token.go (who runs), process.go,
+// take.go (one chosen step), faults.go and end.go.
+package sim
+
+import (
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+// MaxProcesses is how many processes a run can have.
+const MaxProcesses = 4
+
+// Config describes a run.
+type Config struct {
+	Clock    Clock
+	Start    time.Time
+	Driver   Driver
+	Observer Observer
+	Labels   Labels
+
+	// KeepHistory records what each process has sent and received, for Process.History.
+	KeepHistory bool
+
+	// FreezeCrashed blocks the goroutines of a crashed process until Close, so that no deferred call runs before.
+	// Otherwise they exit, and the context of the process ends at the crash.
+	FreezeCrashed bool
+}
+
+// Runtime is one run.
+type Runtime struct {
+	Config
+	Processes []*Process
+
+	FaultStep     int  // the step of a call at which its planned fault is injected, from 1
+	FaultInjected bool // whether a call had so many steps
+
+	servers []*server
+
+	mu      sync.Mutex
+	pending []*Step       // goroutines at yield points, in order of arrival
+	running *RunToken     // of the goroutine that runs; nil: none
+	arrived chan struct{} // has a value if a goroutine has reached a yield point
+	closed  chan struct{}
+
+	interactions   atomic.Int32      // see Interactions
+	goroutineEnded atomic.Bool       // see GoroutineEnded
+	scriptNames    map[string]string // by SHA-1
+}
+
+// Redis is what the runtime needs of a server.
+type Redis interface {
+	// Connect returns a new client for one process. The client must not retry by itself.
+	Connect() redis.UniversalClient
+	// Heard are the messages that the subscriptions of such a client have received, in order.
+	Heard(client redis.UniversalClient) []string
+	// Carry executes a command, or a pipeline, by calling send.
+	Carry(cmds []redis.Cmder, send func() error) error
+	// Told counts commands with which one client can reach another, or learn of it, without any key.
+	Told() int
+	Close()
+}
+
+type server struct {
+	Redis
+	name string
+}
+
+// ServerName returns the name of one of n servers in a trace; "" if it is the only one.
+func ServerName(index, n int) string {
+	if n == 1 {
+		return ""
+	}
+	return strconv.Itoa(index + 1)
+}
+
+// writes returns how often the keys have been written; 0 for a real server, which does not tell.
+func (n *server) writes(keys []string) int {
+	if counter, ok := n.Redis.(interface{ Writes(keys ...string) int }); ok {
+		return counter.Writes(keys...)
+	}
+	return 0
+}
+
+// New returns a run without processes. Close it.
+func New(config Config, servers ...Redis) *Runtime {
+	rt := &Runtime{Config: config, arrived: make(chan struct{}, 1), closed: make(chan struct{}), scriptNames: map[string]string{}}
+	for i, s := range servers {
+		rt.servers = append(rt.servers, &server{s, ServerName(i, len(servers))})
+	}
+	return rt
+}
+
+// Now is the time since the run began.
+func (rt *Runtime) Now() time.Duration { return time.Since(rt.Start) }

@@ -1,0 +1,62 @@
+package sim
+
+// StartProgram makes a program the call of the process. It does not run before Begin or Take.
+func (p *Process) StartProgram(program func(*RunToken)) {
+	p.StartCall("its program", func(t *RunToken) {
+		t.YieldStep("begin", "")
+		program(t)
+	})
+}
+
+// Began reports whether the program of the process has begun.
+func (p *Process) Began() bool { return p.call.steps > 0 }
+
+// Begin runs the program up to its first step, unless it has begun.
+func (p *Process) Begin() {
+	if !p.Began() {
+		p.rt.resume(p.SchedulableSteps()[0])
+		p.rt.RunUntilBlocked()
+	}
+}
+
+// Take resumes the process at the nth of its SchedulableSteps, from 0, with a fault at this step. If the process has
+// not begun, this starts its program as well. If it is paused, it only resumes. taken is false if there is no such step.
+func (p *Process) Take(nth int, fault Fault) (taken bool) {
+	if p.paused {
+		p.Resume()
+		return true
+	}
+	p.Begin()
+	rt, steps := p.rt, p.SchedulableSteps()
+	if len(steps) <= nth {
+		return false
+	}
+	rt.FaultStep = p.call.steps + 1
+	switch fault {
+	case NoFault:
+	case Crash:
+		rt.Observer.CrashesAtStep(p, Crash)
+		p.Kill()
+		return true
+	case LoseRequest:
+		p.LoseRequest()
+	default:
+		p.PlanFault(fault)
+	}
+	rt.resume(steps[nth])
+	rt.RunUntilBlocked()
+	rt.recordWatchedWrites()
+	p.PlanFault(NoFault)
+	return true
+}
+
+// Interactions counts the interactions of processes that no key shows: messages, changes of a key that a
+// transaction watches, and commands that Redis blocks or wakes. If it has not changed during a step, the step
+// was local to its process and the keys.
+func (rt *Runtime) Interactions() int {
+	n := int(rt.interactions.Load())
+	for _, r := range rt.servers {
+		n += r.Told()
+	}
+	return n
+}

@@ -1,0 +1,57 @@
+package world
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/judge"
+)
+
+// driver decides which process runs next: a Scenario, or the caller of Steps.
+type driver interface {
+	judge.Driver
+	sim.Driver
+}
+
+func (w *World) setDriver(d driver) { w.runtime.Driver, w.judge.Driver = d, d }
+
+// baseDriver has the decisions that both drivers share.
+type baseDriver struct{ world *World }
+
+func (d baseDriver) Waits(p *sim.Process) bool { return d.world.actorOf(p).holder.Waits }
+
+func (d baseDriver) ReplyDelay(p *sim.Process, sent time.Duration) time.Duration {
+	return d.world.actorOf(p).loopDelay(sent)
+}
+
+// scenarioDriver resumes every process that can run, until the scenario makes its next call.
+type scenarioDriver struct{ baseDriver }
+
+func (scenarioDriver) AutoResume(*sim.Step) bool    { return true }
+func (scenarioDriver) Hesitates(*judge.Holder) bool { return false }
+func (scenarioDriver) Excuses(*judge.Holder) bool   { return false }
+
+// ReplyTimeout is that of the client. If it would wait for ever, the connection breaks as soon as for others.
+func (d scenarioDriver) ReplyTimeout(cmd redis.Cmder) time.Duration {
+	return d.world.clock.Scaled(cmp.Or(sim.ReadTimeoutOf(cmd), sim.DefaultReadTimeout))
+}
+
+// stepsDriver leaves the decisions to the caller of Steps.
+type stepsDriver struct {
+	baseDriver
+	judge.Driver
+}
+
+// AutoResume leaves commands and writes to Take, unless the client gives one up.
+func (d stepsDriver) AutoResume(step *sim.Step) bool {
+	if deadline := d.world.deadline(step); deadline > 0 && d.world.now() >= deadline {
+		step.TimedOut = true
+	}
+	return !step.Schedulable || step.TimedOut
+}
+
+// ReplyTimeout is zero: the connection breaks at once, so that lost replies take no time.
+func (stepsDriver) ReplyTimeout(redis.Cmder) time.Duration { return 0 }
