@@ -19,5 +19,5 @@ func AllViolations(t *testing.T, subject locks.Subject, bounds Bounds, reduce bo
 	bounds.Check = []judge.Invariant{noPromise}
 	e := newExplorer(t, subject, bounds, options{mergeStates: reduce, cacheTransitions: reduce, findAll: true})
 	e.explore(t, func(soFar verdict.Report) bool { return soFar.Schedules <= maxSchedules })
-	return e.violations, e.countSchedules() <= maxSchedules
+	return e.violations, e.graph.CountSchedules() <= maxSchedules
 }

@@ -97,8 +97,8 @@ func TestCountedRepliesHideNoViolation(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			ordered, counted := lock.explore(t, false), lock.explore(t, true)
 			require.Equal(t, slices.Sorted(maps.Keys(ordered.violations)), slices.Sorted(maps.Keys(counted.violations)))
-			require.Equal(t, ordered.countSchedules(), 2*counted.countSchedules()) // either of the two servers can be the first
-			require.Less(t, len(counted.nodes), len(ordered.nodes))
+			require.Equal(t, ordered.graph.CountSchedules(), 2*counted.graph.CountSchedules()) // either of the two servers can be the first
+			require.Less(t, counted.graph.States(), ordered.graph.States())
 		})
 	}
 }

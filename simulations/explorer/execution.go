@@ -1,10 +1,11 @@
 package explorer
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/world"
 )
@@ -36,15 +37,13 @@ func newExecution(w *world.World, lock preflight.Result, bounds Bounds) *executi
 	return x
 }
 
-// choice is an enabled step.
-type choice struct {
-	step         string
-	multiplicity int // of the step: how many symmetric processes it stands for
-}
-
-func (x *execution) choices() (choices []choice) {
+func (x *execution) choices() (choices []search.Choice) {
 	for _, step := range x.enabled() {
-		choices = append(choices, choice{step, x.multiplicity(step)})
+		c := search.Choice{Step: step, Multiplicity: x.multiplicity(step)}
+		if schedule.HasFault(step) {
+			c.Faults = 1
+		}
+		choices = append(choices, c)
 	}
 	return choices
 }
@@ -88,13 +87,10 @@ func (x *execution) stepsOf(a world.ProcessView) (plain, faulty []string) {
 		if i > 0 && x.countsReplies && !x.any(started) { // all servers are still symmetric
 			break
 		}
-		name := a.Name
-		if i > 0 {
-			name += fmt.Sprint(i + 1)
-		}
+		name := schedule.Step(a.Name, i)
 		plain = append(plain, name)
 		if x.faultsUsed < x.bounds.Faults && step != world.Write && !a.Piped {
-			for _, f := range faultSteps {
+			for _, f := range schedule.Faults {
 				if !x.bounds.OnlyPauses || f.Fault == world.PauseAfter {
 					faulty = append(faulty, name+f.Letter)
 				}
@@ -112,7 +108,7 @@ func (x *execution) multiplicity(step string) (n int) {
 	if step == tick || !x.symmetryReduction {
 		return 1
 	}
-	if process, _, _ := parseStep(step); !notStarted(x.view.Actors[process]) {
+	if process, _, _ := schedule.ParseStep(step); !notStarted(x.view.Actors[process]) {
 		return 1
 	}
 	for _, a := range x.view.Actors {
@@ -125,8 +121,8 @@ func (x *execution) multiplicity(step string) (n int) {
 
 // follow executes the steps of a schedule. It returns false if one of them is not enabled, or if
 // a promise breaks before the last step.
-func (x *execution) follow(schedule string) bool {
-	for _, step := range splitSchedule(schedule) {
+func (x *execution) follow(steps string) bool {
+	for _, step := range schedule.Split(steps) {
 		if x.Broken() != nil || !slices.Contains(x.enabled(), step) {
 			return false
 		}
@@ -144,7 +140,7 @@ func (x *execution) step(step string) {
 		x.lastProcess = ""
 		x.passTime()
 	} else {
-		process, nth, fault := parseStep(step)
+		process, nth, fault := schedule.ParseStep(step)
 		x.lastProcess = x.view.Actors[process].Name
 		if x.Take(process, nth, fault) && fault != world.NoFault {
 			x.faultsUsed++

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
@@ -33,7 +34,7 @@ func ExploreWhile(t *testing.T, subject locks.Subject, bounds Bounds, goOn func(
 func ExploreFewestSteps(t *testing.T, subject locks.Subject, bounds Bounds, from string, goOn func(soFar verdict.Report) bool) verdict.Report {
 	t.Helper()
 	e := newExplorer(t, subject, bounds, reduced)
-	e.start = path{step: from, fewestSteps: true}
+	e.start, e.fewestSteps = from, true
 	return e.explore(t, goOn)
 }
 
@@ -52,57 +53,59 @@ var reduced = options{mergeStates: true, symmetryReduction: true, cacheTransitio
 // explorer is one exploration.
 type explorer struct {
 	options
-	subject locks.Subject
-	bounds  Bounds
-	start   path // of every run
-	lock    preflight.Result
+	subject     locks.Subject
+	bounds      Bounds
+	start       string // the first steps of every run
+	fewestSteps bool
+	lock        preflight.Result
 
-	graph // of the current search
+	graph *search.Graph[state] // of the current search
+	cache transitionCache
 	repeatability
 	final      *verdict.Report   // of a run after which no other is necessary
 	violations map[string]string // with findAll: each, and the first schedule that has it
 	runs       int
 	commands   int // sent in all runs
 
-	jobs     chan *job
 	progress progress
-	memory   memorySettings
 }
 
 func newExplorer(t *testing.T, subject locks.Subject, bounds Bounds, o options) *explorer {
 	t.Helper()
-	return &explorer{options: o, subject: subject, bounds: bounds.withDefaults(t, subject), violations: map[string]string{}}
+	return &explorer{
+		options: o, subject: subject, bounds: bounds.withDefaults(t, subject),
+		graph: search.New(search.Options[state]{}), violations: map[string]string{},
+	}
 }
 
 // explore searches until there is a result. Each case below ends the exploration, or is a reason to
 // search once more from the start.
 func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) verdict.Report {
-	e.memory = tuneMemory()
-	defer e.memory.restore()
-	defer enlargeStacks()()
+	defer search.TuneMemory()()
+	defer search.EnlargeStacks()()
 	if e.lock = preflight.Check(t, e.subject); e.lock.Said != nil {
 		return *e.lock.Said
 	}
 	e.subject = e.lock.Adapt(e.subject)
-	defer e.startWorkers(t)()
 	e.progress = progress{goOn: goOn, reported: time.Now()}
 
 	var complete verdict.Report // of the last repetition
 	for repetition := 1; ; {
-		stopped := e.search()
+		stopped := e.search(t)
+		violation, violated := e.graph.Violation()
 		switch {
 		case e.final != nil:
 			return *e.final
-		case stopped && e.violating == nil && e.limitReached() && repetition > enoughRepetitions:
+		case stopped && !violated && e.limitReached() && repetition > enoughRepetitions:
 			return complete
-		case stopped && e.violating == nil:
+		case stopped && !violated:
 			return e.report(verdict.Stopped)
 		case e.cacheMismatch: // a prediction was wrong: execute every transition
 			e.cacheTransitions = false
 		case e.resumedAfterEnd: // a finished process was still active: its history matters
 			e.keepFinishedHistory = true
-		case e.violating != nil:
-			return e.reportViolation(t)
+		case violated:
+			return e.reportViolation(t, violation)
 		case e.irreproducible.Load(): // the steps after it are unexplored
 			return verdict.Report{Verdict: verdict.NotJudged, Reason: irreproducibleReason(e.subject)}
 		case e.nondeterministic && repetition < repetitions: // another search may see another outcome
@@ -116,17 +119,16 @@ func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) v
 
 // search explores from the start until no step is unexplored, or until it is clear that the result would
 // be useless. It returns true if the caller or a limit has stopped it.
-func (e *explorer) search() (stopped bool) {
-	e.graph = newGraph(e.start, execution{options: e.options, bounds: e.bounds, lock: e.lock, countsReplies: e.subject.Counts})
+func (e *explorer) search(t *testing.T) (stopped bool) {
+	e.cache = newTransitionCache(execution{options: e.options, bounds: e.bounds, lock: e.lock, countsReplies: e.subject.Counts})
+	e.graph = search.New(search.Options[state]{Start: e.start, FewestSteps: e.fewestSteps, Exhaustive: e.findAll, Predict: e.cache.predict})
 	e.cacheMismatch, e.resumedAfterEnd = false, false
-	for batch := e.nextBatch(); len(batch) > 0; batch = e.nextBatch() {
+	for batch := e.graph.NextBatch(batchSize); len(batch) > 0; batch = e.graph.NextBatch(batchSize) {
 		if e.limitReached() {
 			return true
 		}
-		if len(e.nodes) > manyStates {
-			e.memory.allowManyStates()
-		}
-		e.runBatch(batch)
+		search.AllowStates(e.graph.States())
+		e.runBatch(t, batch)
 		if e.final != nil || e.cacheMismatch || e.resumedAfterEnd || e.irreproducible.Load() {
 			return false
 		}
@@ -138,12 +140,12 @@ func (e *explorer) search() (stopped bool) {
 }
 
 func (e *explorer) report(v verdict.Verdict) verdict.Report {
-	return verdict.Report{Verdict: v, Schedules: e.countSchedules(), States: len(e.nodes), Runs: e.runs, Commands: e.commands}
+	return verdict.Report{Verdict: v, Schedules: e.graph.CountSchedules(), States: e.graph.States(), Runs: e.runs, Commands: e.commands}
 }
 
 // limitReached tells whether the bounds allow no more work. It is asked between batches, whose work does not depend
 // on the machine.
 func (e *explorer) limitReached() bool {
 	exceeds := func(n, most int) bool { return most > 0 && n >= most }
-	return exceeds(e.commands, e.bounds.MaxCommands) || exceeds(len(e.nodes), e.bounds.MaxStates)
+	return exceeds(e.commands, e.bounds.MaxCommands) || exceeds(e.graph.States(), e.bounds.MaxStates)
 }

@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
@@ -162,7 +163,7 @@ func TestReplayWaiterPausedBeforeAReply(t *testing.T) {
 
 func TestCheckSchedule(t *testing.T) {
 	require.NoError(t, checkSchedule("AAqtA2BsD"))
-	require.Equal(t, "A Aq t A2 Bs D", strings.Join(splitSchedule("AAqtA2BsD"), " "))
+	require.Equal(t, "A Aq t A2 Bs D", strings.Join(schedule.Split("AAqtA2BsD"), " "))
 	for _, invalid := range []string{"E", "Ax", "a", "A B", "tt1", "AAA…"} {
 		require.ErrorContains(t, checkSchedule(invalid), invalid)
 	}

@@ -5,6 +5,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
@@ -17,7 +19,7 @@ const (
 	repetitions       = 8
 	enoughRepetitions = 2   // if a limit of the bounds allows no more
 	maxRuns           = 200 // of one path
-	retrySuffix       = "+" // after a schedule: replay it until it violates a promise
+	retrySuffix       = schedule.RetrySuffix
 )
 
 // repeatability is what the runs of an exploration show about how they can be repeated.
@@ -53,8 +55,8 @@ func isNondeterministic(t *testing.T, replayer *Replayer, bounds Bounds, schedul
 }
 
 // offers tells whether these are the enabled steps, in any order.
-func (x *execution) offers(choices []choice) bool {
+func (x *execution) offers(choices []search.Choice) bool {
 	enabled := x.enabled()
 	return len(choices) == len(enabled) &&
-		!slices.ContainsFunc(choices, func(c choice) bool { return !slices.Contains(enabled, c.step) })
+		!slices.ContainsFunc(choices, func(c search.Choice) bool { return !slices.Contains(enabled, c.Step) })
 }

@@ -30,8 +30,8 @@ func (e *explorer) goOn() bool {
 func (e *explorer) soFar() verdict.Report {
 	p := &e.progress
 	if began := time.Now(); e.findAll || began.After(p.countAfter) {
-		p.schedules = e.countSchedules()
+		p.schedules = e.graph.CountSchedules()
 		p.countAfter = time.Now().Add(20 * time.Since(began))
 	}
-	return verdict.Report{Verdict: verdict.Stopped, Schedules: p.schedules, States: len(e.nodes), Runs: e.runs, Commands: e.commands}
+	return verdict.Report{Verdict: verdict.Stopped, Schedules: p.schedules, States: e.graph.States(), Runs: e.runs, Commands: e.commands}
 }

@@ -60,11 +60,11 @@ func sameWithoutReductions(t *testing.T, subject locks.Subject, bounds Bounds, m
 		return e
 	}
 	reduced := explore(true)
-	if reduced.lock.Said != nil || reduced.countSchedules() > maxSchedules {
+	if reduced.lock.Said != nil || reduced.graph.CountSchedules() > maxSchedules {
 		return false
 	}
 	all := explore(false)
-	require.Equal(t, all.countSchedules(), reduced.countSchedules(), "%s, %s", subject.Name, bounds)
+	require.Equal(t, all.graph.CountSchedules(), reduced.graph.CountSchedules(), "%s, %s", subject.Name, bounds)
 	require.ElementsMatch(t, slices.Collect(maps.Keys(all.violations)), slices.Collect(maps.Keys(reduced.violations)), "%s, %s", subject.Name, bounds)
 	return true
 }

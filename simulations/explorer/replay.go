@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
@@ -101,11 +102,11 @@ func (r *Replayer) Position(t *testing.T, bounds Bounds, schedule string) (at Po
 	return at, err
 }
 
-func (x *execution) replay(schedule string) (Position, error) {
-	if !x.follow(schedule) && x.Broken() == nil {
-		next := splitSchedule(schedule[len(x.schedule):])[0]
+func (x *execution) replay(steps string) (Position, error) {
+	if !x.follow(steps) && x.Broken() == nil {
+		next := schedule.Split(steps[len(x.schedule):])[0]
 		return Position{}, fmt.Errorf("step %d of %s, %q, is not enabled there; enabled steps: %s",
-			len(splitSchedule(x.schedule))+1, abbreviate(schedule), next, cmp.Or(strings.Join(x.enabled(), " "), "none, because the run has ended"))
+			len(schedule.Split(x.schedule))+1, schedule.Abbreviate(steps), next, cmp.Or(strings.Join(x.enabled(), " "), "none, because the run has ended"))
 	}
 	if !x.any(canStep) {
 		x.JudgeEnd(ttl)
@@ -121,9 +122,9 @@ func (x *execution) replay(schedule string) (Position, error) {
 }
 
 // reportViolation replays the violation that the exploration has found.
-func (e *explorer) reportViolation(t *testing.T) verdict.Report {
-	found := replayViolation(t, e.subject, e.bounds, e.violating.schedule())
-	found.Schedules, found.States, found.Runs, found.Commands = e.countSchedules(), len(e.nodes), e.runs, e.commands
+func (e *explorer) reportViolation(t *testing.T, schedule string) verdict.Report {
+	found := replayViolation(t, e.subject, e.bounds, schedule)
+	found.Schedules, found.States, found.Runs, found.Commands = e.graph.CountSchedules(), e.graph.States(), e.runs, e.commands
 	return found
 }
 

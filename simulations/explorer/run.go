@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -28,8 +29,12 @@ type transition struct {
 	state
 	local      bool // see transitionCache
 	timePassed bool // during the step, or after it
-	choices    []choice
+	choices    []search.Choice
 	next       string // the step that the run executed there; "": it ended
+}
+
+func (t transition) forSearch() search.Transition[state] {
+	return search.Transition[state]{State: t.state, Key: t.key(), TimePassed: t.timePassed, Choices: t.choices, Next: t.next}
 }
 
 // run executes the steps of a path, then its last step, and then unexplored steps until it comes to
@@ -49,17 +54,17 @@ func (e *explorer) run(x *execution, item frontierItem) (r result) {
 // followPath executes a path without its last step, and checks that it leads to the state from which
 // the item was created.
 func (e *explorer) followPath(x *execution, item frontierItem) (r result) {
-	schedule := item.parent.schedule()
-	complete := x.follow(e.start.step)
+	schedule := item.Prefix()
+	complete := x.follow(e.start)
 	x.options = e.options // from here on: the start may begin with any process
-	complete = complete && x.follow(strings.TrimPrefix(schedule, e.start.step))
+	complete = complete && x.follow(strings.TrimPrefix(schedule, e.start))
 
 	r.start = e.state(x)
 	r.violates = e.violates(x)
-	switch expected := item.from; {
-	case x.Broken() != nil || !complete || expected != nil && !x.offers(expected.choices):
+	switch expected := item.From; {
+	case x.Broken() != nil || !complete || expected != nil && !x.offers(expected.Choices):
 		r.diverged = true
-	case expected != nil && !e.stateMismatch && r.start != expected.state:
+	case expected != nil && !e.stateMismatch && r.start != expected.State:
 		r.diverged, r.stateMismatch = true, true
 	}
 	if r.diverged {
@@ -70,8 +75,8 @@ func (e *explorer) followPath(x *execution, item frontierItem) (r result) {
 
 // exploreFrom executes the last step of an item, and continues.
 func (e *explorer) exploreFrom(x *execution, item frontierItem, r *result) {
-	if item.step != "" {
-		x.step(item.step)
+	if item.LastStep() != "" {
+		x.step(item.LastStep())
 	}
 	var finished []int
 	for x.Broken() == nil {
@@ -85,7 +90,7 @@ func (e *explorer) exploreFrom(x *execution, item frontierItem, r *result) {
 			}
 			break
 		}
-		t.next = e.unexplored(t, item.seq)
+		t.next = e.graph.Unexplored(t.forSearch(), item)
 		r.transitions = append(r.transitions, t)
 		if t.next == "" {
 			r.violations = x.Violations()

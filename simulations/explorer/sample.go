@@ -4,11 +4,11 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"testing"
 
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
@@ -57,7 +57,7 @@ func Sample(t *testing.T, subject locks.Subject, bounds Bounds, goOn func(runs i
 		if s.Runs += len(runs); s.Steps == 1 { // the first runs only measure the length
 			s.Runs = 0
 			for _, run := range runs {
-				s.Steps = max(s.Steps, len(splitSchedule(run.Schedule)))
+				s.Steps = max(s.Steps, len(schedule.Split(run.Schedule)))
 			}
 		}
 	}
@@ -67,27 +67,24 @@ func Sample(t *testing.T, subject locks.Subject, bounds Bounds, goOn func(runs i
 // runBatch executes the next runs, on all cores.
 func (s *Sampled) runBatch(t *testing.T, subject locks.Subject, lock preflight.Result) []verdict.Report {
 	runs := make([]verdict.Report, batchSize)
-	var next atomic.Int32
-	var workers sync.WaitGroup
-	for range workerCount(subject) {
-		workers.Go(func() {
-			t.Run("worker", func(t *testing.T) {
-				for i := int(next.Add(1)) - 1; i < batchSize; i = int(next.Add(1)) - 1 {
-					random := rand.New(rand.NewPCG(uint64(s.Runs+i), uint64(s.Steps)))
-					problem := embedded.Run(t, subject, s.bounds.Actors, s.bounds.Check, func(w *world.World) {
-						x := newExecution(w, lock, s.bounds)
-						x.runPCT(random, 1+i%MaxDepth, s.Steps)
-						runs[i] = verdict.Of(w)
-						runs[i].Schedule = x.schedule
-					})
-					if problem != nil {
-						runs[i] = verdict.OfProblem(problem)
-					}
-				}
-			})
+	complete := search.InParallel(workerCount(subject), batchSize, func(i int) {
+		random := rand.New(rand.NewPCG(uint64(s.Runs+i), uint64(s.Steps)))
+		problem := embedded.Run(t, subject, s.bounds.Actors, s.bounds.Check, func(w *world.World) {
+			x := newExecution(w, lock, s.bounds)
+			x.runPCT(random, 1+i%MaxDepth, s.Steps)
+			runs[i] = verdict.Of(w)
+			runs[i].Schedule = x.schedule
+			if runs[i].Verdict == verdict.Broken && slices.Contains(s.bounds.Ignore, runs[i].Violation.Invariant) {
+				runs[i].Verdict = verdict.Stopped
+			}
 		})
+		if problem != nil {
+			runs[i] = verdict.OfProblem(problem)
+		}
+	})
+	if !complete {
+		t.FailNow()
 	}
-	workers.Wait()
 	return runs
 }
 
@@ -121,13 +118,13 @@ func (x *execution) runPCT(random *rand.Rand, depth, steps int) {
 		if faults := slices.DeleteFunc(slices.Clone(own), isPlain); faulty[nth] && len(faults) > 0 {
 			own = faults
 		} else {
-			own = slices.DeleteFunc(own, hasFault)
+			own = slices.DeleteFunc(own, schedule.HasFault)
 		}
 		x.step(own[random.IntN(len(own))])
 	}
 }
 
-func isPlain(step string) bool { return !hasFault(step) }
+func isPlain(step string) bool { return !schedule.HasFault(step) }
 
 // processOf returns the index of the process that executes a step; that of the clock follows the last.
 func (x *execution) processOf(step string) int {
@@ -150,6 +147,6 @@ func (x *execution) highest(enabled []string, priority []int) int {
 func (s Sampled) DetectionProbability(depth, faults int) float64 {
 	steps := float64(s.Steps)
 	each := 1 / float64(s.bounds.Actors+1) / math.Pow(steps, float64(depth-1)) /
-		float64(s.bounds.Faults+1) / math.Pow(steps*float64(len(faultLetters)), float64(faults))
+		float64(s.bounds.Faults+1) / math.Pow(steps*float64(len(schedule.Faults)), float64(faults))
 	return 1 - math.Pow(1-each, float64(s.Runs/MaxDepth))
 }

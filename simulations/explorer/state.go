@@ -6,12 +6,13 @@ import (
 	"fmt"
 	"time"
 
+	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
 
 // digest stands for a text.
-type digest [16]byte
+type digest = search.Key
 
 func digestOf(text []byte) digest {
 	sum := sha256.Sum256(text)

@@ -1,6 +1,10 @@
 package explorer
 
-import "slices"
+import (
+	"slices"
+
+	"redislocklab/simulations/internal/search"
+)
 
 // transitionCache predicts where a step leads, if an equal transition has been executed from another
 // state. This is possible for local transitions: they concern only one process and Redis, and take no
@@ -11,6 +15,10 @@ type transitionCache struct {
 	rules       execution // computes the choices in a predicted state; it has no world
 	transitions map[digest]transition
 	terminal    map[digest]bool // states without an enabled step in which nothing is wrong
+}
+
+func newTransitionCache(rules execution) transitionCache {
+	return transitionCache{rules, map[digest]transition{}, map[digest]bool{}}
 }
 
 // transitionKey covers the step, and every part of the state that can influence a local transition:
@@ -57,20 +65,22 @@ func (c transitionCache) add(from state, step string, t transition) {
 }
 
 // predict returns the transition of a step without executing it, if an equal one is known.
-func (c transitionCache) predict(from state, step string) (t transition, known bool) {
+func (c transitionCache) predict(from state, step string) (predicted search.Transition[state], known bool) {
 	exposed := func(p publicState) bool { return p.exposed }
 	if step == tick || step == "" || slices.ContainsFunc(from.public[:], exposed) {
-		return t, false
+		return predicted, false
 	}
-	if t, known = c.transitions[from.transitionKey(step)]; !known {
-		return t, false
+	t, known := c.transitions[from.transitionKey(step)]
+	if !known {
+		return predicted, false
 	}
 	t.state = from.applyTransition(step, t.state)
 	x := c.rules
 	x.view, x.lastProcess, x.expiriesUsed, x.faultsUsed = t.worldView(x.bounds.Actors), step[:1], int(t.expiriesUsed), int(t.faultsUsed)
 	if x.any(blocked) && !x.any(canStep) { // time will pass
-		return t, false
+		return predicted, false
 	}
 	t.choices = x.choices()
-	return t, len(t.choices) > 0 || c.terminal[t.key()]
+	predicted = t.forSearch()
+	return predicted, len(t.choices) > 0 || c.terminal[predicted.Key]
 }

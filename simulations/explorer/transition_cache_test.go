@@ -2,7 +2,6 @@ package explorer
 
 import (
 	"encoding/json"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -44,13 +43,13 @@ func TestTransitionCachePredictsTheSameGraph(t *testing.T) {
 				return e
 			}
 			executed := explore(false)
-			if len(executed.frontier) > 0 {
+			if !executed.graph.Complete() {
 				continue // too many states
 			}
 			cached := explore(true)
 			require.True(t, cached.cacheTransitions, "a prediction was wrong, and the cache was switched off")
-			require.Equal(t, executed.countSchedules(), cached.countSchedules())
-			require.ElementsMatch(t, slices.Collect(maps.Keys(executed.nodes)), slices.Collect(maps.Keys(cached.nodes)))
+			require.Equal(t, executed.graph.CountSchedules(), cached.graph.CountSchedules())
+			require.ElementsMatch(t, slices.Collect(executed.graph.Keys()), slices.Collect(cached.graph.Keys()))
 			runs, cachedRuns = runs+executed.runs, cachedRuns+cached.runs
 		}
 	}

@@ -1,41 +1,29 @@
 package explorer
 
 import (
-	"container/heap"
 	"fmt"
 	"runtime"
-	"sync"
 	"testing"
 
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
+
+// frontierItem is a path whose last step has not been executed yet.
+type frontierItem = search.Item[state]
 
 // job is an item of the frontier, and the result of its run.
 type job struct {
 	frontierItem
 	result result
 	runs   int // more than 1 if the path diverged; 0 if an irreproducible run has ended the search
-	done   *sync.WaitGroup
 }
 
-// startWorkers starts the goroutines that execute jobs, and returns a function that stops them.
-func (e *explorer) startWorkers(t *testing.T) (stop func()) {
-	e.jobs = make(chan *job)
-	var workers sync.WaitGroup
-	for range workerCount(e.subject) {
-		workers.Go(func() {
-			for !t.Run("worker", e.work) { // after a failure, another takes over
-			}
-		})
-	}
-	return func() {
-		close(e.jobs)
-		workers.Wait()
-	}
-}
+// batchSize does not depend on the machine, so that neither does the result of an exploration.
+const batchSize = 64
 
 func workerCount(subject locks.Subject) int {
 	if subject.As != nil {
@@ -44,24 +32,16 @@ func workerCount(subject locks.Subject) int {
 	return runtime.GOMAXPROCS(0)
 }
 
-func (e *explorer) work(t *testing.T) {
-	for j := range e.jobs {
-		e.runJob(t, j)
-	}
-}
-
 // runBatch executes items at the same time. The runs only read the graph; afterwards their results are
 // added in order, so that the outcome does not depend on the scheduler.
-func (e *explorer) runBatch(batch []frontierItem) {
-	var done sync.WaitGroup
-	done.Add(len(batch))
+func (e *explorer) runBatch(t *testing.T, batch []frontierItem) {
 	var jobs []*job
 	for _, item := range batch {
-		j := &job{frontierItem: item, done: &done}
-		jobs = append(jobs, j)
-		e.jobs <- j
+		jobs = append(jobs, &job{frontierItem: item})
 	}
-	done.Wait()
+	if !search.InParallel(workerCount(e.subject), len(jobs), func(i int) { e.runJob(t, jobs[i]) }) {
+		t.FailNow()
+	}
 	for _, j := range jobs {
 		switch r := j.result; {
 		case j.runs == 0:
@@ -71,7 +51,7 @@ func (e *explorer) runBatch(batch []frontierItem) {
 			return
 		case r.stateMismatch:
 			e.stateMismatch = true
-			heap.Push(&e.frontier, j.frontierItem) // again, and compare less
+			e.graph.Retry(j.frontierItem) // again, and compare less
 			continue
 		case r.final != nil:
 			e.final = r.final
@@ -81,13 +61,33 @@ func (e *explorer) runBatch(batch []frontierItem) {
 	}
 }
 
+// record adds what a run has seen to the graph and to the transition cache.
+func (e *explorer) record(item frontierItem, r result) {
+	if r.diverged {
+		if r.violates {
+			e.graph.RecordEarlyViolation(item, r.executed)
+		}
+		return
+	}
+	step, before := item.LastStep(), r.start
+	var seen []search.Transition[state]
+	for _, t := range r.transitions {
+		if step != "" {
+			e.cache.add(before, step, t)
+		}
+		seen = append(seen, t.forSearch())
+		step, before = t.next, t.state
+	}
+	e.graph.Record(item, seen, r.violates)
+}
+
 func (e *explorer) addResult(j *job) {
 	e.record(j.frontierItem, j.result)
 	e.resumedAfterEnd = e.resumedAfterEnd || j.result.resumedAfterEnd && e.mergeStates && !e.keepFinishedHistory
 	e.nondeterministic = e.nondeterministic || j.runs > 1
 	for _, v := range j.result.violations {
 		if text := fmt.Sprint(v.Invariant, ": ", v.Text); e.findAll && e.violations[text] == "" {
-			e.violations[text] = j.schedule()
+			e.violations[text] = j.Schedule()
 		}
 	}
 	e.runs++
@@ -96,7 +96,6 @@ func (e *explorer) addResult(j *job) {
 
 // runJob executes an item, and repeats the run while its path does not lead to the expected state.
 func (e *explorer) runJob(t *testing.T, j *job) {
-	defer j.done.Done()
 	for mismatches := 0; mismatches <= repetitions; {
 		if j.runs == maxRuns {
 			e.irreproducible.Store(true)

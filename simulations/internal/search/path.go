@@ -1,4 +1,4 @@
-package explorer
+package search
 
 import (
 	"cmp"
@@ -26,25 +26,23 @@ const (
 )
 
 // extend returns the path with another step. choices are those at the end of p.
-func (p *path) extend(step string, choices []choice) path {
+func (p *path) extend(chosen Choice, choices []Choice) path {
+	step := chosen.Step
 	next := path{parent: p, step: step, lastProcess: step[0], fewestSteps: p.fewestSteps, cost: p.cost}
 	faultWeight, switchWeight, stepWeight := firstWeight, secondWeight, thirdWeight
 	if p.fewestSteps {
 		stepWeight, faultWeight, switchWeight = firstWeight, secondWeight, thirdWeight
 	}
-	next.cost += stepWeight
-	if hasFault(step) {
-		next.cost += faultWeight
-	}
-	couldContinue := func(c choice) bool { return c.step[0] == p.lastProcess }
+	next.cost += stepWeight + cost(chosen.Faults)*faultWeight
+	couldContinue := func(c Choice) bool { return c.Step[0] == p.lastProcess }
 	if p.lastProcess != 0 && step[0] != p.lastProcess && slices.ContainsFunc(choices, couldContinue) {
 		next.cost += switchWeight
 	}
 	return next
 }
 
-// schedule returns all steps of the path.
-func (p *path) schedule() string {
+// Schedule returns all steps of the path.
+func (p *path) Schedule() string {
 	var steps []string
 	for ; p != nil; p = p.parent {
 		steps = append(steps, p.step)
@@ -65,23 +63,29 @@ func (p *path) compare(other *path) (order int) {
 	return order
 }
 
-// frontierItem is a path whose last step has not been executed yet.
-type frontierItem struct {
-	from *node // the state before that step; nil: the first run, which has no such step
-	seq  int   // order of arrival
+// Item is a path whose last step has not been executed yet.
+type Item[S any] struct {
+	From *Node[S] // the state before that step; nil: the first run, which has no such step
+	seq  int      // order of arrival
 	path
 }
 
-// frontier is a heap: the cheapest path comes first.
-type frontier []frontierItem
+// Prefix returns the schedule that leads to From.
+func (i Item[S]) Prefix() string { return i.parent.Schedule() }
 
-func (f frontier) Len() int { return len(f) }
-func (f frontier) Less(i, j int) bool {
+// LastStep returns the step that has not been executed; "" for the first run.
+func (i Item[S]) LastStep() string { return i.step }
+
+// frontier is a heap: the cheapest path comes first.
+type frontier[S any] []Item[S]
+
+func (f frontier[S]) Len() int { return len(f) }
+func (f frontier[S]) Less(i, j int) bool {
 	return cmp.Or(cmp.Compare(f[i].cost, f[j].cost), cmp.Compare(f[i].seq, f[j].seq)) < 0
 }
-func (f frontier) Swap(i, j int) { f[i], f[j] = f[j], f[i] }
-func (f *frontier) Push(x any)   { *f = append(*f, x.(frontierItem)) }
-func (f *frontier) Pop() any {
+func (f frontier[S]) Swap(i, j int) { f[i], f[j] = f[j], f[i] }
+func (f *frontier[S]) Push(x any)   { *f = append(*f, x.(Item[S])) }
+func (f *frontier[S]) Pop() any {
 	last := len(*f) - 1
 	x := (*f)[last]
 	*f = (*f)[:last]

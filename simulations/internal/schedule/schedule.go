@@ -1,0 +1,86 @@
+// Package schedule defines the notation for the order of steps in a run, such as "AAAtBA".
+//
+// "A" lets process A execute its next step. Its first step also starts its program. "A2" is the second of the steps
+// that A could execute, for example while its watchdog has a command as well. A lower-case letter after a step is a
+// fault at that step. "t" lets time pass, and "f" is a failover; a number selects one of several possibilities.
+package schedule
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"redislocklab/simulations/internal/sim"
+)
+
+// The steps that belong to no process.
+const (
+	Tick     = "t"
+	Failover = "f"
+)
+
+// RetrySuffix follows a schedule that fails only in some runs: it is replayed until it does.
+const RetrySuffix = "+"
+
+// FaultStep is a fault that a schedule can inject at a command.
+type FaultStep struct {
+	Letter string // after the step: "Ac"
+	Fault  sim.Fault
+	Effect string
+}
+
+// Faults lists the faults in the order in which an exploration tries them.
+var Faults = []FaultStep{
+	{"c", sim.Crash, "the process crashes before it sends the command"},
+	{"k", sim.CrashAfter, "Redis executes it, and then the process crashes"},
+	{"q", sim.LoseRequest, "the request is lost"},
+	{"r", sim.LoseReply, "Redis executes it, but the reply is lost"},
+	{"s", sim.PauseAfter, "Redis executes it, and then the process is paused"},
+}
+
+// FaultLetters are the letters of Faults, in the same order.
+var FaultLetters = func() (letters string) {
+	for _, f := range Faults {
+		letters += f.Letter
+	}
+	return letters
+}()
+
+// HasFault reports whether a step injects a fault into a process.
+func HasFault(step string) bool { return strings.ContainsAny(step, FaultLetters) }
+
+var stepPattern = regexp.MustCompile(`[A-D]\d*[` + FaultLetters + `]?|[tf]\d*`)
+
+// Split returns the steps of a schedule. It skips what is no step.
+func Split(schedule string) []string { return stepPattern.FindAllString(schedule, -1) }
+
+// Step returns the nth step, from 0, of a process, of Tick or of Failover.
+func Step(name string, nth int) string {
+	if nth == 0 {
+		return name
+	}
+	return name + strconv.Itoa(nth+1)
+}
+
+// ParseStep returns the index of the process, which of its steps it is, from 0, and the fault. For a Tick or a
+// Failover, only nth is meaningful.
+func ParseStep(step string) (process, nth int, fault sim.Fault) {
+	number := 0
+	for _, c := range []byte(step[1:]) {
+		if c <= '9' {
+			number = 10*number + int(c-'0')
+		} else {
+			fault = Faults[strings.IndexByte(FaultLetters, c)].Fault
+		}
+	}
+	return int(step[0] - 'A'), max(0, number-1), fault
+}
+
+// Abbreviate shortens a long schedule for a message.
+func Abbreviate(schedule string) string {
+	const most = 40
+	if letters := []rune(schedule); len(letters) > most {
+		return string(letters[:most]) + "…"
+	}
+	return schedule
+}
