@@ -91,7 +91,7 @@ func New(client redis.UniversalClient, name string) *Lock {
 // of Redis the lock may be ours: call TryLock again to find out, or Unlock.
 // The second call never shortens a lease that the first one has acquired.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	return l.acquire(ctx, ttl, l.try)
+	return l.runAttempt(ctx, ttl, l.try)
 }
 
 // Lock waits for the lock and acquires it for ttl. The wait ends with ctx. A lock that is
@@ -99,7 +99,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // the key stays for one ttl. Errors: those of TryLock. While Redis does not reply, Lock
 // tries again for one ttl at most; if ctx ends meanwhile, it joins both errors.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
-	_, err := l.acquire(ctx, ttl, l.wait)
+	_, err := l.runAttempt(ctx, ttl, l.wait)
 	return err
 }
 
@@ -128,8 +128,8 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	return nil
 }
 
-// acquire makes the attempt, which is l.try or l.wait, and stores its result.
-func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attempt) (bool, error) {
+// runAttempt makes the attempt, which is l.try or l.wait, and stores its result.
+func (l *Lock) runAttempt(ctx context.Context, ttl time.Duration, attempt attempt) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
 	}

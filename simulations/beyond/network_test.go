@@ -119,7 +119,7 @@ func TestSecondAttemptGetsAWholeLease(t *testing.T) {
 func TestSingleFailuresDoNotEndAWait(t *testing.T) {
 	for _, ttl := range []time.Duration{100 * time.Millisecond, 2 * time.Second, 10 * time.Second, time.Minute} {
 		for parity := range int64(2) {
-			withEachLock(t, waitingLocks, ttl, func(t *testing.T, p process) {
+			withEachLock(t, waitingLocks, fmt.Sprint(ttl, "/", parity), func(t *testing.T, p process) {
 				waiting := true
 				p.failCommands(func(n int64) bool { return waiting && n%2 == parity })
 				require.NoError(t, p.waitBehind(t, 35*time.Second, ttl))
@@ -147,6 +147,22 @@ func TestOutageEndsAWaitOneTTLAfterTheFirstFailure(t *testing.T) {
 			time.AfterFunc(time.Second, p.wire.Cut)
 			require.ErrorIs(t, p.waitBehind(t, time.Hour, ttl), contract.ErrCut)
 			require.WithinDuration(t, began.Add(firstFailure+ttl), time.Now(), 100*time.Millisecond)
+		})
+	}
+}
+
+// A command that gets no reply for longer than the TTL is an outage by itself.
+func TestTimeOfAFailedCommandCounts(t *testing.T) {
+	for ttl, want := range map[time.Duration]error{2 * time.Second: contract.ErrCut, 10 * time.Second: nil} {
+		withEachLock(t, waitingLocks, ttl, func(t *testing.T, p process) {
+			p.failCommands(func(n int64) bool {
+				if n == 2 {
+					time.Sleep(5 * time.Second)
+				}
+				return n == 2
+			})
+			require.ErrorIs(t, p.waitBehind(t, 20*time.Second, ttl), want)
+			_ = p.Unlock(t.Context())
 		})
 	}
 }

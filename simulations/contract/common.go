@@ -193,9 +193,12 @@ func (rt *ruleTest) wrongType() {
 	rt.equal([]string{"not a lock"}, rt.observer.LRange(rt.ctx, rt.key(), 0, -1).Val(), "value of the key after "+what)
 	rt.noError(rt.observer.Del(rt.ctx, rt.key()).Err(), "DEL")
 	rt.check(!taken, what, "false", describeTry(taken, err))
-	rt.nextToken(p)
-	rt.hasNoToken = rt.hasNoToken && err == nil
-	if !rt.hasNoToken { // a lock without a token never reads its key
+	rt.mustLock(p, lease)
+	if err == nil {
+		rt.tokenInKey() // a lock without a token never reads its key, so the rule does not apply
+	}
+	rt.mustUnlock(p)
+	if !rt.hasNoToken {
 		rt.check(err != nil && wrongType.MatchString(err.Error()), what, "false and the error WRONGTYPE", describeTry(taken, err))
 	}
 }

@@ -32,6 +32,9 @@ func (g *Generator) diff(args []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if diff == "" {
+		return "", fmt.Errorf("%s is the same in %s and %s", args[2], args[0], args[1])
+	}
 	return markdown.Diff(diff), nil
 }
 

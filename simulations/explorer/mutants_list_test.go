@@ -97,7 +97,7 @@ var mutants = []mutant{
 		{"unlock.lua", "if type(receivers) == 'number' and receivers > 0 then", "if receivers then"},
 	}},
 	{"a waiter sleeps past its budget", 4, judge.BoundedWait, explorer.Bounds{}, []edit{
-		{"lock.go", "l.acquire(ctx, ttl, l.wait)", "l.acquire(context.WithoutCancel(ctx), ttl, l.wait)"},
+		{"lock.go", "l.runAttempt(ctx, ttl, l.wait)", "l.runAttempt(context.WithoutCancel(ctx), ttl, l.wait)"},
 	}},
 	{"a waiter sleeps from the reply on", 4, judge.BoundedWait, explorer.Bounds{Faults: 1}, []edit{
 		{"lock.go", "retry.next(sent,", "retry.next(time.Now(),"},

@@ -20,7 +20,10 @@ const firstStage = "stage 1 is the first: compare it with simulations/articles/a
 // that diff shows everything.
 var ideas = map[string][]string{
 	"stage4_blocking": {"lock.go:wait", "subscription.go:sleep", "lock.lua", "unlock.lua"},
-	"stage5_renewal":  {"extend.lua", "lock.go:extend", "renew.go:startWatchdog", "renew.go:renewLoop", "renew.go:stop", "lock.go:Context"},
+	"stage5_renewal": {
+		"extend.lua", "lock.go:extend", "renew.go:startWatchdog", "renew.go:renewLoop",
+		"renew.go:validUntil", "renew.go:grant", "renew.go:stop", "lock.go:Context",
+	},
 }
 
 // diff prints the changes from the stage before: args are the number of the stage, and "all" for more than its idea.

@@ -36,3 +36,16 @@ var hinted = []answer{
 	return l.client.Del(ctx, key(l.name)).Result()`, "hint 2"},
 	}},
 }
+
+// mistaken has a wrong answer to the current starter of each of these exercises.
+var mistaken = []answer{
+	{exercise: 1, name: "another second command", breaks: "crash-before-expire", edits: []edit{
+		{`Do(ctx, "PEXPIRE", key(l.name), ttl.Milliseconds()).Bool()`, "PExpire(ctx, key(l.name), ttl).Result()"},
+	}},
+	{exercise: 2, name: "a check that the key exists", breaks: "misdelete", edits: []edit{
+		{"return l.client.Del(", "if n, err := l.client.Exists(ctx, key(l.name)).Result(); n == 0 { return 0, err }\nreturn l.client.Del("},
+	}},
+	{exercise: 3, name: "only the DEL in a script", breaks: "gc-pause", edits: []edit{
+		{"Del(ctx, key(l.name)).Result()", `Eval(ctx, "return redis.call('DEL', KEYS[1])", []string{key(l.name)}).Int64()`},
+	}},
+}

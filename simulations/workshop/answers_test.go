@@ -41,7 +41,7 @@ func TestAnswers(t *testing.T) {
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3
 	}
-	all = append(all, hinted...)
+	all = slices.Concat(all, hinted, mistaken)
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {
