@@ -17,6 +17,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"redislocklab/simulations/internal/stall"
 	"redislocklab/simulations/stacktrace"
 )
 
@@ -42,15 +43,15 @@ func Run(t *testing.T, f func(t *testing.T)) error {
 	r := &run{problem: make(chan *Problem, 1), finished: make(chan any, 1)}
 	go r.start(t, f)
 	defer r.cleanUp()
-	var w watch
+	var w stall.Watch
 	for {
 		select {
 		case problem := <-r.problem:
 			return problem
 		case panicked := <-r.finished:
 			return r.finish(t, panicked)
-		case <-time.After(watchInterval):
-			if problem := w.check(r.bubble()); problem != nil {
+		case <-time.After(stall.Interval):
+			if problem := stallProblem(w.Check(r.bubble())); problem != nil {
 				return problem
 			}
 		}

@@ -68,8 +68,3 @@ func lockFrame(stack []stacktrace.Frame) (at stacktrace.Frame, found bool) {
 	}
 	return stack[i], true
 }
-
-// goroutinesOf returns the goroutines of a bubble. This stops the whole process for a moment.
-func goroutinesOf(bubble string) []stacktrace.Goroutine {
-	return slices.DeleteFunc(stacktrace.Parse(stacktrace.Dump()), func(g stacktrace.Goroutine) bool { return g.Bubble != bubble })
-}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/stall"
 	"redislocklab/simulations/stacktrace"
 )
 
@@ -22,7 +23,7 @@ func (r *run) leaks(deadlocked bool) *Problem {
 	goroutines := 0
 	if deadlocked {
 		subscriptionFound := len(leaked) > 0
-		for _, g := range goroutinesOf(r.id) {
+		for _, g := range stall.Goroutines(r.id) {
 			at, inLock := lockFrame(g.Frames)
 			createdByLock := ownerOf(g.CreatedBy) == lock
 			switch {

@@ -7,6 +7,9 @@ import (
 
 // Replies stay as they are: "free", "held", "A's", "nil".
 var _ = translate.Add(translate.Table{
+	"%s expires":      "$1 过期",
+	"(%d more steps)": "（省略 $1 步）",
+
 	"clock": "时刻",
 	"owner": "持有者",
 

@@ -96,10 +96,15 @@ func reply(c trace.Command) string {
 		return "free" // SET … GET: the key did not exist
 	case c.Reply.Nil:
 		return "nil"
-	case utf8.RuneCountInString(c.Reply.Text) > longest:
-		return string([]rune(c.Reply.Text)[:longest-1]) + "…"
 	}
-	return c.Reply.Text
+	return shorten(c.Reply.Text)
+}
+
+func shorten(value string) string {
+	if utf8.RuneCountInString(value) > longest {
+		return string([]rune(value)[:longest-1]) + "…"
+	}
+	return value
 }
 
 // longest is the number of letters of a reply that are drawn.

@@ -32,6 +32,10 @@ func action(e trace.Event) string {
 			return plain(command(e.Command)) + " @" + e.Node
 		}
 		return plain(command(e.Command))
+	case trace.Stepped:
+		return e.Call
+	case trace.KeyExpired:
+		return e.Call + " expires"
 	case trace.Failed:
 		return e.Call + ": " + e.Error
 	case trace.Busy:
@@ -85,7 +89,7 @@ func symbol(e trace.Event) string {
 // result is what came back for a command.
 func result(e trace.Event) string {
 	switch e.Kind {
-	case trace.Carried, trace.Published:
+	case trace.Carried, trace.Published, trace.Stepped:
 		return reply(e.Command)
 	case trace.Lost:
 		return cmp.Or(e.Command.Reply.Text, "lost")

@@ -32,11 +32,14 @@ type Group struct {
 
 // Steps are the events of a trace as they are drawn. Events that repeat, alone or in groups, as those of a waiter that
 // polls, are drawn once. One more step stands for all repetitions.
-func Steps(tr trace.Trace) (steps []Step) {
+func Steps(tr trace.Trace) []Step { return stepsWith(tr, Action) }
+
+// stepsWith is Steps with another description of each action.
+func stepsWith(tr trace.Trace, describe func(trace.Event) string) (steps []Step) {
 	nth := make([]int, 1, len(tr)+1) // the step of each event, both counted from 1
-	events, single := visible(tr), 0
+	events, single := visible(tr, describe), 0
 	for i := 0; i < len(tr); {
-		step, count := Step{Event: tr[i], Action: plain(Action(tr[i])), Result: plain(result(tr[i])), symbol: symbol(tr[i])}, 1
+		step, count := Step{Event: tr[i], Action: plain(describe(tr[i])), Result: plain(result(tr[i])), symbol: symbol(tr[i])}, 1
 		single++ // steps since the last repetition
 		if size, times := repetitions(events, i, min(single-1, maxGroup)); times > 0 {
 			step, count, single = repeated(tr[i:i+size], times), size*times, 0

@@ -1,5 +1,6 @@
-// Package locktest tests a distributed lock on Redis inside an ordinary go test, without a Redis server. It finds
-// the same errors as make judge. Start with TestLock.
+// Package locktest tests a lock on Redis, or the code that uses one, inside an ordinary go test and without a Redis
+// server. TestLock finds the same errors in a lock as make judge. Explore runs your own processes in every interleaving,
+// and your own assertions check the data.
 package locktest
 
 import (

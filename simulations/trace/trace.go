@@ -76,6 +76,8 @@ const (
 	NodeCrashed  Kind = "node crashed"  // Node refuses connections
 	NodeRestarts Kind = "node restarts" // without data
 	ClockJumped  Kind = "clock jumped"  // that of Node, by Jump
+	Stepped      Kind = "step"          // of an application: Call describes it, and Command.Reply its result
+	KeyExpired   Kind = "key expired"   // in the run of an application; Call is the key
 )
 
 // UnlockWithEndedContext is the Call of a Failed event if Unlock sent nothing, because the context that it got had

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 )
 
 // Table has the Chinese text of an English one. A key may contain the verbs %s and %d, as in a format: %s stands for
@@ -24,7 +25,7 @@ type format struct {
 var (
 	texts   = Table{} // without verbs
 	formats Table     // with verbs
-	chinese bool
+	chinese atomic.Bool
 
 	// compile makes the formats usable. The most specific ones come first: those that begin with the longest text.
 	compile = sync.OnceValue(func() (all []format) {
@@ -62,14 +63,14 @@ func Add(table Table) struct{} {
 }
 
 // Use sets the language of the output: "zh", or anything that begins with it, for Chinese. No run may be in progress.
-func Use(language string) { chinese = strings.HasPrefix(language, "zh") }
+func Use(language string) { chinese.Store(strings.HasPrefix(language, "zh")) }
 
 // Chinese reports whether the output is Chinese.
-func Chinese() bool { return chinese }
+func Chinese() bool { return chinese.Load() }
 
 // Language returns the language of the output, for Use.
 func Language() string {
-	if chinese {
+	if Chinese() {
 		return "zh"
 	}
 	return "en"
@@ -77,7 +78,7 @@ func Language() string {
 
 // Text returns a text in the language of the output. Without a translation, it stays English.
 func Text(english string) string {
-	if !chinese {
+	if !Chinese() {
 		return english
 	}
 	return InChinese(english)
@@ -111,7 +112,7 @@ func expand(chinese, english string, at []int) string {
 
 // Lines translates each line, without the spaces and the mark of a list that it begins with.
 func Lines(text string) string {
-	if !chinese {
+	if !Chinese() {
 		return text
 	}
 	var translated strings.Builder

@@ -1,0 +1,72 @@
+package drawing
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/translate"
+)
+
+// maxRows limits a timeline. Its middle is omitted.
+const maxRows = 80
+
+// Rows draws the run of an application in that many columns: one row for each step, with its keys, values and source
+// line. Each process has its own indentation. Lanes would be too narrow for the keys.
+func Rows(tr trace.Trace, columns int) string {
+	steps := stepsWith(tr, actionWithArguments)
+	if omitted := len(steps) - maxRows; omitted > 1 {
+		gap := Step{Action: translate.Text(fmt.Sprintf("(%d more steps)", omitted))}
+		gap.At = steps[maxRows/2].At
+		steps = slices.Replace(steps, maxRows/2, maxRows/2+omitted, gap)
+	}
+	clockWidth, sourceWidth := 0, 0
+	for _, step := range steps {
+		clockWidth = max(clockWidth, len(trace.Seconds(step.At)))
+		sourceWidth = max(sourceWidth, Width(step.Source))
+	}
+	var out strings.Builder
+	for _, step := range steps {
+		process := "*"
+		if step.Actor != "" {
+			process = strings.Repeat("   ", int(step.Actor[0]-'A')) + step.Actor
+		}
+		head := fmt.Sprintf("%*s  %s ", clockWidth, trace.Seconds(step.At), process)
+		source, width := step.Source, max(24, columns-len(head)-sourceWidth-1)
+		for _, line := range Wrap(step.Action, step.Result, width) {
+			out.WriteString(strings.TrimRight(head+Pad(width, line)+" "+source, " ") + "\n")
+			head, source = strings.Repeat(" ", len(head)), ""
+		}
+	}
+	return out.String()
+}
+
+// actionWithArguments is Action with the keys and values of a command.
+func actionWithArguments(e trace.Event) string {
+	switch {
+	case e.Kind == trace.FailedOver && e.Call != "":
+		return translate.Text(e.Call)
+	case e.Command.Name != "":
+		return commandWithArguments(e.Command)
+	}
+	return Action(e)
+}
+
+func commandWithArguments(c trace.Command) string {
+	if c.Transaction != nil {
+		return "EXEC " + joinCommands(c.Transaction, commandWithArguments)
+	}
+	args := c.Args
+	if isScript(c) {
+		args = args[min(2, len(args)):] // without the script and the number of keys
+	}
+	text := translate.Text(commandName(c))
+	for _, arg := range args {
+		if arg == "" {
+			arg = `""`
+		}
+		text += " " + shorten(arg)
+	}
+	return text
+}

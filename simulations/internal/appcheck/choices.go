@@ -1,0 +1,116 @@
+package appcheck
+
+import (
+	"slices"
+	"time"
+
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/internal/sim"
+)
+
+// The simplest run has no fault, and if possible no expiry: a bug that needs neither happens far more often.
+const (
+	expiryCost = 1
+	faultCost  = 2
+)
+
+func choice(step string, cost int) search.Choice {
+	return search.Choice{Step: step, Multiplicity: 1, Faults: cost}
+}
+
+// choices returns the steps that the bounds allow now. The first one needs no preemption, expiry or fault.
+func (x *execution) choices() (choices []search.Choice) {
+	if x.last != nil {
+		choices = x.choicesOf(x.last)
+	}
+	for _, p := range x.processes {
+		if p != x.last {
+			choices = append(choices, x.choicesOf(p)...)
+		}
+	}
+	if len(choices) == 0 || slices.ContainsFunc(x.processes, (*process).inPipeline) {
+		return choices
+	}
+	if x.expiries < x.bounds.Expiries {
+		for nth := range x.expiryTimes() {
+			choices = append(choices, choice(schedule.Step(schedule.Tick, nth), expiryCost))
+		}
+	}
+	if x.mayInject(Failover) {
+		for nth := range x.replicas {
+			choices = append(choices, choice(schedule.Step(schedule.Failover, nth), faultCost))
+		}
+	}
+	return choices
+}
+
+// choicesOf returns the steps of one process, each followed by its faults.
+func (x *execution) choicesOf(p *process) (choices []search.Choice) {
+	allowed := func(nth int) bool { return x.preemptions < x.bounds.Preemptions || !x.preempts(p, nth) }
+	switch {
+	case !p.canStep() || !allowed(0):
+		return nil
+	case p.Paused():
+		return []search.Choice{choice(p.Name, 0)}
+	}
+	for nth, step := range p.SchedulableSteps() {
+		if !allowed(nth) {
+			break
+		}
+		name := schedule.Step(p.Name, nth)
+		choices = append(choices, choice(name, 0))
+		for _, f := range schedule.Faults {
+			if x.mayInject(kindOf[f.Fault]) && !p.Pipelining() && (!p.Began() || applies(f.Fault, step)) {
+				choices = append(choices, choice(name+f.Letter, faultCost))
+			}
+		}
+	}
+	return choices
+}
+
+func (x *execution) mayInject(kind Kinds) bool {
+	return x.faults < x.bounds.Faults && x.bounds.Kinds&kind != 0
+}
+
+// applies reports whether a fault can happen at a step. A call of Step has neither a request nor a reply.
+func applies(fault sim.Fault, step *sim.Step) bool { return step.IsCommand || fault == sim.Crash }
+
+func (p *process) canStep() bool {
+	return !p.Dead() && (p.Paused() || len(p.SchedulableSteps()) > 0)
+}
+
+// inPipeline reports whether Redis has already received the next command of the process.
+func (p *process) inPipeline() bool { return p.Pipelining() && p.canStep() }
+
+// preempts reports whether the nth step of a process overtakes a step whose turn it is: one of the process that ran
+// last, an earlier one of the same process, or the poll of an earlier process. Without the last rule, two processes
+// that poll at the same instants would double the number of runs in each round, whatever the limit.
+func (x *execution) preempts(p *process, nth int) bool {
+	switch {
+	case nth > 0:
+		return true
+	case x.last != nil && x.last.canStep():
+		return p != x.last
+	}
+	return p.isPolling() && slices.ContainsFunc(x.processes[:p.Index], (*process).isPolling)
+}
+
+// poll counts the instants at which a process has taken the same step.
+type poll struct {
+	instants int
+	last     time.Duration
+}
+
+func (p *process) countPoll(step *sim.Step) {
+	name := step.Point + step.FirstArg
+	if before := p.polls[name]; before.instants == 0 || before.last != step.Since {
+		p.polls[name] = poll{before.instants + 1, step.Since}
+	}
+}
+
+// isPolling reports whether the process has taken its next step at two instants before.
+func (p *process) isPolling() bool {
+	steps := p.SchedulableSteps()
+	return len(steps) > 0 && p.polls[steps[0].Point+steps[0].FirstArg].instants >= 2
+}

@@ -1,0 +1,174 @@
+package appcheck
+
+import (
+	"hash/maphash"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/internal/sim"
+)
+
+// plan says how to run a program.
+type plan struct {
+	steps        []string     // after these, the run always takes its first choice
+	beforeLast   *fingerprint // that an earlier run had before the last of the steps; nil: unknown
+	detailed     bool         // find source lines that need a dump of all goroutines
+	watchNetwork bool         // see sampleNetwork
+}
+
+// The phases of a run.
+const (
+	settingUp = iota
+	running
+	asserting
+	closing
+)
+
+// execution is one run of a program.
+type execution struct {
+	plan
+	bounds    Bounds
+	runtime   *sim.Runtime
+	server    *embedded.Server
+	recorder  *recorder
+	processes []*process
+	replicas  []*embedded.Server // see failover.go
+
+	bubble  atomic.Value // its number
+	phase   atomic.Int32
+	refusal chan error
+
+	mu      sync.Mutex
+	client  *redis.Client // of Run.Redis
+	failure string
+
+	taken       []string
+	last        *process // took the last step; nil if time has passed since
+	expiries    int
+	faults      int
+	preemptions int
+	stepsAtOnce int           // since time has last passed
+	slept       time.Duration // the time that has passed without expiries
+
+	fingerprint     fingerprint
+	transitions     []search.Transition[fingerprint] // after the planned steps
+	diverged        bool                             // the planned steps did not lead to the expected state
+	redundant       bool                             // the last step had a fault that does not apply to it
+	completed       bool                             // the program has ended
+	failedOuterTest bool
+}
+
+func (x *execution) bubbleID() string {
+	id, _ := x.bubble.Load().(string)
+	return id
+}
+
+func (x *execution) schedule() string { return strings.Join(x.taken, "") }
+
+// shortSchedule omits the end of a long schedule, which a replay adds by itself.
+func (x *execution) shortSchedule() string {
+	const long = 40
+	return strings.Join(x.taken[:min(len(x.taken), max(len(x.steps), long))], "")
+}
+
+// followPlan takes steps until all processes have ended, or until the run cannot continue.
+func (x *execution) followPlan() {
+	for !x.failed() && !x.redundant {
+		x.updateFingerprint()
+		choices := x.choices()
+		if len(choices) == 0 {
+			break
+		}
+		step, possible := x.choose(choices)
+		if !possible {
+			break
+		}
+		x.take(step)
+		x.sleepWhileIdle()
+	}
+	x.diverged = len(x.taken) < len(x.steps)
+}
+
+// choose returns the next planned step. After these, it returns the first choice, and keeps the others for the search.
+func (x *execution) choose(choices []search.Choice) (step string, possible bool) {
+	if n := len(x.taken); n < len(x.steps) {
+		step = x.steps[n]
+		differs := n == len(x.steps)-1 && x.beforeLast != nil && *x.beforeLast != x.fingerprint
+		return step, !differs && slices.ContainsFunc(choices, func(c search.Choice) bool { return c.Step == step })
+	}
+	step = choices[0].Step
+	x.transitions = append(x.transitions, search.Transition[fingerprint]{State: x.fingerprint, TimePassed: x.last == nil, Choices: choices, Next: step})
+	return step, true
+}
+
+// maxStepsAtOnce ends a loop of steps that would stop the clock.
+const maxStepsAtOnce = 2000
+
+func (x *execution) take(step string) {
+	x.taken = append(x.taken, step)
+	if x.stepsAtOnce++; x.stepsAtOnce > maxStepsAtOnce {
+		x.refuse(busyLoop, maxStepsAtOnce)
+	}
+	switch index, nth, fault := schedule.ParseStep(step); step[:1] {
+	case schedule.Tick:
+		x.expire(nth)
+	case schedule.Failover:
+		x.failOver(nth + 1)
+	default:
+		x.replicate(func() { x.resume(x.processes[index], nth, fault) })
+	}
+}
+
+// resume lets a process take the nth of its steps.
+func (x *execution) resume(p *process, nth int, fault sim.Fault) {
+	if x.preempts(p, nth) {
+		x.preemptions++
+	}
+	if fault != sim.NoFault {
+		x.faults++
+	}
+	x.last = p
+	if !p.Began() { // the start and the first step are one, if there is exactly one first step
+		p.Begin()
+		steps := p.SchedulableSteps()
+		x.redundant = fault != sim.NoFault && (len(steps) != 1 || !applies(fault, steps[0]))
+		if len(steps) != 1 || x.redundant {
+			return
+		}
+	}
+	if !p.Paused() {
+		p.countPoll(p.SchedulableSteps()[nth])
+	}
+	p.Take(nth, fault)
+	if p.Paused() {
+		x.last = nil
+	}
+}
+
+// fingerprint is equal in two runs whose processes have executed the same lines at the same times. Values do not
+// count, because tokens are random. It only checks that a run repeats, and never merges states.
+type fingerprint uint64
+
+var seed = maphash.MakeSeed()
+
+func mix[T comparable](f fingerprint, value T) fingerprint {
+	return f*31 + fingerprint(maphash.Comparable(seed, value))
+}
+
+func (x *execution) updateFingerprint() {
+	x.fingerprint = mix(mix(x.fingerprint, x.runtime.Now()), x.recorder.lines)
+	for _, p := range x.processes {
+		x.fingerprint = mix(x.fingerprint, p.InCall())
+		for _, step := range p.SchedulableSteps() {
+			x.fingerprint = mix(x.fingerprint, step.Point)
+		}
+	}
+}

@@ -1,0 +1,182 @@
+// Package appcheck checks an application: it runs the user's processes with every schedule, and the user's assertions
+// decide. It knows nothing about locks. Package search chooses the schedules, and package sim runs the processes.
+//
+// Start with explore.go. run.go and step.go have what a test calls, execution.go follows one schedule, choices.go
+// defines the enabled steps, and guard.go finds code that cannot be explored.
+package appcheck
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/trace"
+)
+
+// Program sets up the data, adds the processes, waits for them, and checks the data. It is called once for each run,
+// and never concurrently.
+type Program func(*Run)
+
+// Result is the outcome of an exploration or of a replay.
+type Result struct {
+	Failure  string      // the message of the simplest run that fails; "": none does
+	Trace    trace.Trace // of that run, or of the replay
+	Schedule string      // repeats it
+
+	Processes int
+	Runs      int
+	Stopped   bool // Bounds.MaxSteps was reached before every run was tried, and none has failed
+	Random    bool // some runs had several outcomes after an expiry or a fault, and only one was explored
+}
+
+const (
+	maxTries        = 100    // of a path with several outcomes
+	repeatedRuns    = 8      // runs with a sleep that are executed twice, to find random delays
+	maxLeakingRuns  = 2000   // each keeps its Redis in memory
+	simplifyingWork = 30_000 // steps in which a simpler failure is searched after the first one
+)
+
+// exploration is one call of Explore or Replay.
+type exploration struct {
+	t       *testing.T
+	program Program
+	bounds  Bounds
+	graph   *search.Graph[fingerprint]
+	result  Result
+
+	simplest *execution // of those that have failed
+	steps    int
+	repeated int
+	leaking  int
+}
+
+// Explore runs the program with every schedule within the bounds. The program's data is invisible, so no two states
+// and no two processes count as equal. The error says why the program cannot be explored.
+func Explore(t *testing.T, program Program, bounds Bounds) (Result, error) {
+	if err := bounds.check(); err != nil {
+		return Result{}, err
+	}
+	e := &exploration{t: t, program: program, bounds: bounds, graph: search.New(search.Options[fingerprint]{})}
+	err := e.search()
+	if e.simplest != nil {
+		return e.describeFailure(err == nil), nil
+	}
+	return e.result, err
+}
+
+func (e *exploration) search() error {
+	limit := e.bounds.MaxSteps
+	for batch := e.graph.NextBatch(1); len(batch) > 0; batch = e.graph.NextBatch(1) {
+		if e.steps >= limit {
+			e.result.Stopped = e.simplest == nil
+			return nil
+		}
+		x, err := e.executeItem(batch[0])
+		if err != nil {
+			return err
+		}
+		e.result.Runs++
+		e.result.Processes = len(x.processes)
+		if x.failure != "" && (x.diverged || x.schedule() == "" || x.failedOuterTest) { // the search cannot go on
+			e.simplest = x
+			return nil
+		}
+		e.graph.Record(batch[0], x.transitions, x.failure != "")
+		if x.failure == "" {
+			if err := e.checkRepeats(x); err != nil {
+				return err
+			}
+		} else if cheapest, _ := e.graph.Violation(); cheapest == x.schedule() {
+			e.simplest, limit = x, min(limit, e.steps+simplifyingWork)
+		}
+	}
+	return nil
+}
+
+// executeItem runs a path of the frontier to its end. After an expiry or a fault, a select often has several ready
+// cases, of which Go takes any. Such a path is repeated until it leads to the same state as before.
+func (e *exploration) executeItem(item search.Item[fingerprint]) (*execution, error) {
+	p := plan{steps: schedule.Split(item.Schedule()), watchNetwork: e.result.Runs == 0}
+	if item.From != nil {
+		p.beforeLast = &item.From.State
+	}
+	for range maxTries {
+		x, err := e.execute(p)
+		if err != nil || !x.diverged || x.failure != "" {
+			return x, err
+		}
+		if !disturbed(item.Prefix()) {
+			break
+		}
+		e.result.Random = true
+	}
+	return nil, errors.New(notRepeatable)
+}
+
+// disturbed reports whether a schedule has an expiry or a fault.
+func disturbed(steps string) bool { return strings.ToUpper(steps) != steps }
+
+// checkRepeats executes some runs again. The search itself only notices a difference before a branch.
+func (e *exploration) checkRepeats(x *execution) error {
+	first := e.result.Runs == 1
+	if !first && (x.slept == 0 || e.repeated >= repeatedRuns || disturbed(x.schedule())) {
+		return nil
+	}
+	e.repeated++
+	again, err := e.execute(plan{steps: x.taken, watchNetwork: first})
+	if err == nil && (again.fingerprint != x.fingerprint || again.failure != "") {
+		return errors.New(notRepeatable)
+	}
+	return err
+}
+
+// describeFailure returns the simplest failure. If the program can run again, it repeats the run, to add source lines
+// and to find out whether it fails every time.
+func (e *exploration) describeFailure(canRun bool) Result {
+	const confirmations = 5
+	x := e.simplest
+	e.result.Schedule = x.shortSchedule()
+	for i := 0; i < confirmations && canRun && !x.failedOuterTest; i++ {
+		again, err := e.execute(plan{steps: x.taken, detailed: i == 0})
+		if err != nil || again.failure == "" || again.diverged {
+			e.result.Schedule += schedule.RetrySuffix
+			break
+		}
+		if i == 0 {
+			x = again
+		}
+	}
+	e.result.Failure, e.result.Trace = x.failure, x.recorder.withSources()
+	return e.result
+}
+
+// Replay runs one schedule. After its last step, the run continues without preemptions. A schedule that ends in "+"
+// is repeated until it fails. Of the bounds, only the time limit counts.
+func Replay(t *testing.T, program Program, bounds Bounds, text string) (Result, error) {
+	if err := bounds.check(); err != nil {
+		return Result{}, err
+	}
+	letters, retry := strings.CutSuffix(text, schedule.RetrySuffix)
+	steps := schedule.Split(letters)
+	if strings.Join(steps, "") != letters {
+		return Result{}, fmt.Errorf(noSchedule, fmt.Sprintf("%q", schedule.Abbreviate(text)))
+	}
+	bounds.Expiries, bounds.Faults, bounds.Kinds, bounds.Preemptions = len(steps), len(steps), allKinds, Unlimited
+	e := &exploration{t: t, program: program, bounds: bounds}
+	for runs := 1; ; runs++ {
+		x, err := e.execute(plan{steps: steps, detailed: true})
+		switch {
+		case err != nil:
+			return Result{}, err
+		case x.failure == "" && retry && runs < maxTries:
+			continue
+		case x.failure == "" && (x.diverged || x.redundant):
+			at := min(len(x.taken), len(steps)-1)
+			return Result{}, fmt.Errorf(notEnabled, at+1, steps[at])
+		}
+		return Result{Failure: x.failure, Trace: x.recorder.withSources(), Schedule: text, Processes: len(x.processes), Runs: runs}, nil
+	}
+}

@@ -1,0 +1,74 @@
+package appcheck
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"unicode"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/token"
+)
+
+// labels maps each random word to the process that has sent it first: "A's". Other values are shown as they are.
+type labels map[string]string
+
+func (l labels) Register(p *sim.Process, cmd redis.Cmder) {
+	args := cmd.Args()[1:]
+	if strings.HasPrefix(cmd.Name(), "eval") && len(args) > 0 {
+		args = args[1:] // without the script
+	}
+	for _, arg := range args {
+		for word := range strings.FieldsFuncSeq(sim.ArgText(arg), separatesWords) {
+			if l[word] == "" && looksRandom(word) {
+				l[word] = p.Name + "'s"
+			}
+		}
+	}
+}
+
+func (l labels) Argument(value string) string {
+	const longest = 256 // longer values are scripts, or are cut off in a timeline
+	if len(value) < token.MinLength || len(value) > longest {
+		return value
+	}
+	for word := range strings.FieldsFuncSeq(value, separatesWords) {
+		if label := l[word]; label != "" {
+			value = strings.Replace(value, word, label, 1)
+		}
+	}
+	return value
+}
+
+func (l labels) Reply(cmd redis.Cmder, value string) string {
+	if value == sim.OtherReply {
+		if val := reflect.ValueOf(cmd).MethodByName("Val"); val.IsValid() { // each type of command has its own
+			value = fmt.Sprint(val.Call(nil)[0])
+		}
+	}
+	return l.Argument(value)
+}
+
+func separatesWords(r rune) bool {
+	return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_+/=-", r)
+}
+
+// looksRandom accepts UUIDs and random bytes in base 16, 32 or 64. It rejects numbers, and most names.
+func looksRandom(word string) bool {
+	const shortest = 20
+	if len(word) < shortest || !strings.ContainsFunc(word, unicode.IsLetter) {
+		return false
+	}
+	upper, digits := 0, 0
+	for _, r := range word {
+		if unicode.IsUpper(r) {
+			upper++
+		} else if unicode.IsDigit(r) {
+			digits++
+		}
+	}
+	hexadecimal := strings.Trim(word, "0123456789abcdef-") == ""
+	return hexadecimal || upper >= 2 && upper+digits >= 5
+}

@@ -1,0 +1,33 @@
+package appcheck
+
+// These are the reasons why a program cannot be explored.
+const (
+	negativeBound   = "Expiries, Faults and Preemptions must not be negative"
+	missingLimit    = "TimeLimit and MaxSteps must be positive"
+	unknownKind     = "the kinds of faults are Crash, LostRequest, LostReply, Pause and Failover"
+	wrongCalls      = "the test must call run.Process one to four times, and then run.Wait once"
+	notRepeatable   = "the same schedule does not lead to the same run; likely causes are random delays, the order of a map, and data that outlives a run"
+	contendedMutex  = "a goroutine waits for a sync.Mutex at %s, which is held during a step or a sleep; call Step before Lock, or use a channel as the mutex"
+	realNetwork     = "the code uses a real network connection at %s; use the client of run.Process for Redis, and a fake for other services"
+	notSimulated    = "the code waits at %s for something that is not simulated, such as a channel from outside of the run"
+	endlessLoop     = "the code loops at %s without a step or a sleep"
+	busyLoop        = "the processes take more than %d steps at one instant; a loop that waits for another process needs a sleep"
+	foreignContext  = "Step at %s cannot tell its process; pass a context that is derived from that of run.Process"
+	unknownCommand  = "the embedded Redis does not support %s"
+	leaksGoroutines = "more than %d runs have left goroutines behind, which fills the memory; end them when the context of their process ends"
+	blockedTest     = "the test is blocked for ever at %s; the processes run only during run.Wait"
+	noSchedule      = "%s is no schedule: it has steps like A, A2, Ac, B, t and f"
+	notEnabled      = "the schedule does not fit this test: its step %d, %s, is not possible there"
+)
+
+// These describe a run.
+const (
+	processPanics = "process %s panics at %s: %s"
+	testPanics    = "the test panics at %s: %s"
+	notEnded      = "process %s has not ended after %s of simulated time; it is at %s"
+	testFailed    = "t has failed in this run: there is a data race, or an assertion got t instead of run"
+	outerTest     = "the run was ended through t or runtime.Goexit; pass run instead of t to assertions"
+	lostOneWrite  = "failover: Redis loses its last write"
+	lostWrites    = "failover: Redis loses its last %d writes"
+	unknownLine   = "an unknown line"
+)

@@ -1,0 +1,118 @@
+package appcheck
+
+import (
+	"slices"
+	"time"
+
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/stacktrace"
+	"redislocklab/simulations/trace"
+)
+
+// recorder writes the trace of a run. Only the goroutine that the runtime has resumed calls it, except for setResult.
+type recorder struct {
+	sim.NoMonitor
+	x      *execution
+	labels labels
+	trace  trace.Trace
+	lines  fingerprint // of the stacks of all events
+}
+
+func newRecorder(x *execution) *recorder {
+	return &recorder{x: x, labels: labels{}, trace: make(trace.Trace, 0, 16)}
+}
+
+func (r *recorder) Record(p *sim.Process, e trace.Event) { r.RecordEarlier(r.x.runtime.Now(), p, e) }
+
+func (r *recorder) Executed(p *sim.Process, e trace.Event) { r.Record(p, e) }
+
+func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
+	if r.x.phase.Load() != running {
+		return
+	}
+	e.At = at
+	if p != nil {
+		e.Actor = p.Name
+	}
+	if e.Callers != nil {
+		r.lines = mix(r.lines, *e.Callers)
+		if r.x.detailed && e.Kind != trace.Sent && len(r.trace) < maxDetailed {
+			e.Source = r.x.processes[p.Index].callOfLibrary(stacktrace.Callers(e.Callers[:]))
+		}
+	}
+	r.trace = append(r.trace, e)
+}
+
+// maxDetailed limits the events for which all goroutines are dumped.
+const maxDetailed = 200
+
+// Sends shows a command as an event of its own only if Redis blocks it.
+func (r *recorder) Sends(p *sim.Process, e trace.Event) (answered func()) {
+	at := len(r.trace)
+	r.Record(p, e)
+	return func() {
+		if len(r.trace) == at+1 && r.trace[at].At == r.x.runtime.Now() {
+			r.trace = r.trace[:at]
+		}
+	}
+}
+
+func (r *recorder) NameScript(sha, name string) {
+	for i := range r.trace {
+		if r.trace[i].Command.Script == sha {
+			r.trace[i].Command.Script = name
+		}
+	}
+}
+
+func (r *recorder) Endless() { r.x.refuse(busyLoop, maxStepsAtOnce) }
+
+// setResult sets the result of the last call of Step in a process.
+func (r *recorder) setResult(process, result string) {
+	r.x.mu.Lock()
+	defer r.x.mu.Unlock()
+	for i := len(r.trace) - 1; i >= 0 && r.x.phase.Load() == running; i-- {
+		if e := &r.trace[i]; e.Actor == process && e.Kind == trace.Stepped {
+			e.Command.Reply.Text = result
+			return
+		}
+	}
+}
+
+// repetitions counts how often the process has sent its last command, and got the same reply, at this instant.
+func (r *recorder) repetitions(process string) (n int) {
+	var last *trace.Command
+	now := r.x.runtime.Now()
+	for i := len(r.trace) - 1; i >= 0 && n <= maxRepetitions; i-- {
+		e := &r.trace[i]
+		if e.Actor != process || e.Kind != trace.Carried {
+			continue
+		}
+		if e.At != now {
+			break
+		}
+		if last == nil {
+			last = &e.Command
+		}
+		if c := e.Command; c.Name == last.Name && c.Reply == last.Reply && slices.Equal(c.Args, last.Args) && c.Transaction == nil {
+			n++
+		}
+	}
+	return n
+}
+
+// withSources returns the trace with the source line of each step.
+func (r *recorder) withSources() trace.Trace {
+	for i := range r.trace {
+		e := &r.trace[i]
+		switch {
+		case e.Callers == nil || e.Source != "":
+		case e.Kind == trace.Stepped:
+			e.Source = stepLine(e.Callers[:])
+		default:
+			e.Source = sourceLine(stacktrace.Callers(e.Callers[:]))
+		}
+		e.Callers = nil
+	}
+	return r.trace
+}

@@ -1,0 +1,148 @@
+package appcheck
+
+import (
+	"context"
+	"fmt"
+	"runtime"
+	"sync/atomic"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/stacktrace"
+	"redislocklab/simulations/translate"
+)
+
+// Run is one run of a Program. Package locktest documents its methods.
+type Run struct{ x *execution }
+
+// process is a function of the user that the runtime runs.
+type process struct {
+	*sim.Process
+	x         *execution
+	main      func(context.Context, *redis.Client)
+	goroutine atomic.Value // the number of the goroutine that runs main
+	polls     map[string]poll
+}
+
+// Process adds a process, which starts in Wait.
+func (r *Run) Process(main func(ctx context.Context, client *redis.Client)) {
+	x := r.x
+	if main == nil || x.phase.Load() != settingUp || len(x.processes) == sim.MaxProcesses {
+		x.refuse(wrongCalls)
+	}
+	p, err := x.runtime.AddProcess()
+	if err != nil {
+		x.refuse("%w", err)
+	}
+	x.processes = append(x.processes, &process{Process: p, x: x, main: main, polls: map[string]poll{}})
+}
+
+// Wait runs the processes. It ends the calling goroutine unless all of them have returned or crashed.
+func (r *Run) Wait() {
+	x := r.x
+	if len(x.processes) == 0 || !x.phase.CompareAndSwap(settingUp, running) {
+		x.refuse(wrongCalls)
+	}
+	for _, p := range x.processes {
+		p.Ready()
+		p.StartProgram(p.run)
+	}
+	x.followPlan()
+	if x.failed() || x.diverged || x.redundant {
+		x.phase.Store(closing)
+		runtime.Goexit()
+	}
+	x.phase.Store(asserting)
+}
+
+// Redis returns a client whose commands are no steps.
+func (r *Run) Redis() *redis.Client {
+	r.x.mu.Lock()
+	defer r.x.mu.Unlock()
+	if r.x.client == nil {
+		r.x.client = r.x.server.Connect().(*redis.Client)
+	}
+	return r.x.client
+}
+
+// Fail makes the run fail with a message. The caller continues.
+func (r *Run) Fail(message string) { r.x.fail(message) }
+
+// Failed reports whether the run has failed.
+func (r *Run) Failed() bool { return r.x.failed() }
+
+// runProgram is the root goroutine of the bubble.
+func (x *execution) runProgram(program Program) {
+	x.bubble.Store(stacktrace.CurrentBubble())
+	executions.Store(x.bubbleID(), x)
+	defer executions.Delete(x.bubbleID())
+	everExplored.Store(true)
+
+	x.server = embedded.New()
+	x.recorder = newRecorder(x)
+	x.runtime = sim.New(sim.Config{
+		Clock: clock{}, Start: time.Now(), Driver: driver{x.recorder}, Observer: x.recorder, Labels: x.recorder.labels, FreezeCrashed: true,
+	}, x.server)
+
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		x.protect("", func() { program(&Run{x}) })
+	}()
+	<-done
+	if lacks := x.server.Lacks(); lacks != "" {
+		x.refuse(unknownCommand, lacks)
+	}
+	if x.phase.Swap(closing) == settingUp && !x.failed() {
+		x.refuse(wrongCalls)
+	}
+	x.completed = true
+	if x.client != nil {
+		_ = x.client.Close()
+	}
+	x.runtime.Close()
+}
+
+func (p *process) run(token *sim.RunToken) {
+	p.goroutine.Store(currentGoroutine())
+	token.Release()
+	defer token.YieldReturn()
+	ctx := p.x.withoutNetwork(context.WithValue(p.Context(), processKey{}, p))
+	p.x.protect(p.Name, func() { p.main(ctx, p.Clients[0].(*redis.Client)) })
+}
+
+// protect calls the code of a process, or of the test if name is "". A panic or an unexpected Goexit fails the run.
+func (x *execution) protect(name string, code func()) {
+	returned := false
+	defer func() {
+		switch reason := recover(); {
+		case name != "" && x.processes[name[0]-'A'].Dead(): // the crash has closed its connections
+		case reason != nil && name != "":
+			x.fail(translate.Text(fmt.Sprintf(processPanics, name, currentLine(), fmt.Sprint(reason))))
+		case reason != nil:
+			x.fail(translate.Text(fmt.Sprintf(testPanics, currentLine(), fmt.Sprint(reason))))
+		case !returned && !x.failed():
+			x.fail(translate.Text(outerTest))
+		}
+	}()
+	code()
+	returned = true
+}
+
+// fail adds a message to the failure of the run, unless the run is being closed: then all commands fail.
+func (x *execution) fail(message string) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.phase.Load() != closing {
+		x.failure += message + "\n"
+	}
+}
+
+func (x *execution) failed() bool {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return x.failure != ""
+}

@@ -1,0 +1,72 @@
+package appcheck
+
+import (
+	"context"
+	"runtime"
+	"sync"
+	"sync/atomic"
+
+	"redislocklab/simulations/stacktrace"
+	"redislocklab/simulations/trace"
+)
+
+// processKey is the key of the *process in its context.
+type processKey struct{}
+
+var (
+	executions   sync.Map    // the number of a bubble -> *execution
+	everExplored atomic.Bool // until then, Step need not look for its bubble
+)
+
+// stepPoint is the name of the yield point of Step.
+const stepPoint = "a step"
+
+// Step blocks until the schedule lets the calling process continue. It does nothing outside of a process.
+func Step(ctx context.Context, description string) {
+	p := processOf(ctx)
+	if p == nil {
+		return
+	}
+	callers := new([32]uintptr)
+	runtime.Callers(2, callers[:])
+	token := p.NewRunToken()
+	defer token.Release()
+	token.YieldStep(stepPoint, description)
+	p.Record(trace.Event{Kind: trace.Stepped, Call: description, Callers: callers})
+}
+
+// StepResult adds a result to the last step of the calling process. It does nothing outside of a process.
+func StepResult(ctx context.Context, result string) {
+	if p := processOf(ctx); p != nil {
+		p.x.recorder.setResult(p.Name, result)
+	}
+}
+
+// processOf returns the process that calls it, or nil. Code that drops its context, as in a deferred rollback with
+// context.Background(), must not lose its steps. So the goroutine identifies the process then.
+func processOf(ctx context.Context) *process {
+	if p, ok := ctx.Value(processKey{}).(*process); ok {
+		return p
+	}
+	if !everExplored.Load() {
+		return nil
+	}
+	found, ok := executions.Load(stacktrace.CurrentBubble())
+	if !ok {
+		return nil
+	}
+	x := found.(*execution)
+	if x.phase.Load() == settingUp {
+		return nil
+	}
+	goroutine := currentGoroutine()
+	for _, p := range x.processes {
+		if p.goroutine.Load() == goroutine {
+			return p
+		}
+	}
+	if x.phase.Load() == running {
+		x.refuse(foreignContext, currentLine())
+	}
+	return nil
+}

@@ -1,0 +1,88 @@
+package locktest
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/translate"
+)
+
+// Explore calls test once for every interleaving of its processes' steps, within the bounds of the options. The steps
+// are Redis commands and calls of Step. Sleeps, deadlines and TTLs use a simulated clock.
+//
+// test creates the data, adds the processes with run.Process, calls run.Wait, and checks the data. It must start from
+// the same state every time, and is never called concurrently.
+//
+// If a run fails, Explore ends t with the simplest such run, and a command that repeats it. It also fails if it cannot
+// try every run.
+func Explore(t *testing.T, test func(run *Run), options ...Option) {
+	t.Helper()
+	translate.Use(os.Getenv("LAB_LANG"))
+	call := newCall(t)
+	s := settings{Bounds: appcheck.DefaultBounds(), schedule: call.requestedSchedule()}
+	for _, option := range options {
+		if option.apply != nil {
+			option.apply(&s)
+		}
+	}
+	result, err := s.execute(t, func(run *appcheck.Run) { test(&Run{run}) })
+	runs := drawing.Thousands(result.Runs)
+	switch {
+	case err != nil:
+		t.Fatal(say(cannotExplore, err))
+	case result.Failure != "":
+		t.Fatal(describeFailure(result, call))
+	case result.Stopped && s.Preemptions > 2:
+		t.Fatal(say(needsPreemptions, runs, drawing.Thousands(s.MaxSteps)))
+	case result.Stopped:
+		t.Fatal(say(needsSteps, runs, drawing.Thousands(s.MaxSteps)))
+	case s.schedule != "":
+		t.Log(say(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
+	default:
+		t.Log(say(passes, runs, result.Processes, s.Bounds))
+		if result.Random {
+			t.Log(say(randomSelect))
+		}
+	}
+}
+
+func (s settings) execute(t *testing.T, program appcheck.Program) (appcheck.Result, error) {
+	if s.schedule != "" {
+		return appcheck.Replay(t, program, s.Bounds, s.schedule)
+	}
+	return appcheck.Explore(t, program, s.Bounds)
+}
+
+const (
+	cannotExplore    = "cannot explore this test: %s"
+	needsPreemptions = "not every run was tried: %s runs have used the work limit of %s steps; add locktest.Preemptions(2), or raise locktest.MaxSteps"
+	needsSteps       = "not every run was tried: %s runs have used the work limit of %s steps; raise locktest.MaxSteps, or lower Preemptions, Expiries or Faults"
+	passes           = "all %s runs pass: %d processes, %s"
+	replayPasses     = "only the run %s was tried, and it passes:"
+	randomSelect     = "after an expiry or a fault, the code chose at random, probably in a select; not every outcome of that was tried"
+	runFails         = "a run fails:"
+	failsSometimes   = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
+	repeatRun        = "Repeat this run:"
+)
+
+func say(format string, args ...any) string { return translate.Text(fmt.Sprintf(format, args...)) }
+
+// logColumns is what go test leaves of a terminal with 80 columns.
+const logColumns = 72
+
+// ownFrames matches the lines of the explorer in the stack that testify prints.
+var ownFrames = regexp.MustCompile(`(?m)^\s+\S.*(/simulations/(internal/\w+/[a-z]+|locktest/explore)\.go|runtime/asm_\w+\.s):\d+\n`)
+
+func describeFailure(result appcheck.Result, call call) string {
+	message := strings.Trim(ownFrames.ReplaceAllString(result.Failure, ""), "\n")
+	text := say(runFails) + "\n" + message + "\n\n" + drawing.Rows(result.Trace, logColumns) + "\n"
+	if strings.HasSuffix(result.Schedule, "+") {
+		text += drawing.Fill(logColumns, say(failsSometimes))
+	}
+	return text + say(repeatRun) + "\n" + call.replayCommand(result.Schedule)
+}

@@ -1,0 +1,64 @@
+package locktest
+
+import (
+	"time"
+
+	"redislocklab/simulations/internal/appcheck"
+)
+
+// Option changes what Explore tries.
+type Option struct{ apply func(*settings) }
+
+type settings struct {
+	appcheck.Bounds
+	schedule string
+}
+
+// Expiries sets how often in a run all processes are slow until the TTL of a key ends. The default is 1. With 0, time
+// passes only while every process sleeps or waits.
+func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries = n }} }
+
+// Fault is a kind of fault.
+type Fault uint
+
+const (
+	// Crash stops a process for ever: before a step, or after Redis has executed its command.
+	Crash = Fault(appcheck.Crash)
+	// LostRequest makes a command fail that Redis has not executed.
+	LostRequest = Fault(appcheck.LostRequest)
+	// LostReply makes a command fail that Redis has executed.
+	LostReply = Fault(appcheck.LostReply)
+	// Pause delays a process between the execution of its command and the reply. Only an expiry makes a pause long.
+	Pause = Fault(appcheck.Pause)
+	// Failover makes Redis lose one or more of the latest writes of the processes.
+	Failover = Fault(appcheck.Failover)
+)
+
+// Faults sets how many faults a run can have, and of which kinds. The default is 0. Without kinds, all except Failover
+// are tried.
+func Faults(n int, kinds ...Fault) Option {
+	return Option{func(s *settings) {
+		s.Faults, s.Kinds = n, appcheck.DefaultBounds().Kinds
+		if len(kinds) > 0 {
+			s.Kinds = 0
+		}
+		for _, kind := range kinds {
+			s.Kinds |= appcheck.Kinds(kind)
+		}
+	}}
+}
+
+// Preemptions limits how often in a run a step overtakes one whose turn it is. By default there is no limit. Code that
+// polls, and more than two processes, usually need one; start with 2.
+func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions = n }} }
+
+// TimeLimit sets the simulated time after which a process that has not ended fails the test. The time of expiries does
+// not count. The default is five minutes.
+func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.TimeLimit = d }} }
+
+// MaxSteps limits the work: the steps of all runs together. The test fails if they are not enough. The default is
+// 300,000.
+func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps = n }} }
+
+// Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE.
+func Replay(schedule string) Option { return Option{func(s *settings) { s.schedule = schedule }} }
