@@ -249,7 +249,7 @@ test:
 # explorer with it.
 HAS_COMPILER = $(if $(filter 1,$(shell go env CGO_ENABLED)),$(shell command -v $(firstword $(shell go env CC))))
 CONCURRENT = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/simulations/bubble% \
-	%/simulations %/articles %/clienthook %/embedded %/standin %/world
+	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/standin %/world
 
 # Some tests are slow: go test -short skips them or does less.
 SLOW = $(addprefix redislocklab/,$(patsubst %/,%,$(sort $(dir $(shell grep -rlF 'testing.Short()' --include='*_test.go' stage* simulations)))))

@@ -4,6 +4,24 @@ import "redislocklab/simulations/translate"
 
 // What each package does, in the words of its comment.
 var _ = translate.Add(translate.Table{
+	"role":                    "职责",
+	"engine":                  "引擎",
+	"check of a lock":         "检验锁",
+	"check of an application": "检验业务代码",
+	"code of users":           "用户的代码",
+	"servers and clock":       "服务器和时钟",
+	"more locks":              "其他锁",
+	"course and commands":     "课程和命令",
+	"output and documents":    "输出和文档",
+	"utilities":               "工具",
+
+	"finds the cheapest schedule that ends in a violation":                   "寻找代价最小的出错调度序列",
+	"finds a synctest bubble that makes no progress":                         "发现卡住的 synctest bubble",
+	`defines the notation for the order of steps in a run, such as "AAAtBA"`: "定义调度序列的写法，例如 AAAtBA",
+
+	"is the runtime: it runs processes one step at a time, injects faults into their Redis commands, and reports what happens": "运行时：让进程逐步执行，向 Redis 命令注入故障，并报告发生的事件",
+	"checks an application: it runs the user's processes with every schedule, and the user's assertions decide":                "按所有调度序列运行用户的进程，由用户的断言判定对错",
+
 	"defines the races, one in each file, and the verdict that each lock is expected to get": "故障场景，每个文件一个，以及每把锁的预期结果",
 
 	"contains the locks of three articles with all their faults, so that the simulator can judge them like any other lock": "三篇文章里的锁，保留了所有 bug，可以像其他锁一样检验",
@@ -32,20 +50,20 @@ var _ = translate.Add(translate.Table{
 
 	"is a model checker for locks: Explore executes every interleaving within bounds, and Replay one of them": "锁的模型检查器：Explore 在给定范围内穷举执行顺序，Replay 复现其中一个",
 
-	"builds a lock in any folder together with the judge":                                                                    "把任意目录里的锁和 judge 一起编译",
-	"replaces some functions that a lock calls while it is judged":                                                           "检验期间，代替锁调用的某些函数",
-	"judges a lock that is a program in another language, with its own Redis client":                                         "检验用其他语言编写的锁，锁使用自己的 Redis 客户端",
-	"tests a distributed lock on Redis inside an ordinary go test, without a Redis server":                                   "在普通的 go test 里检验锁，不需要 Redis 服务器",
-	"lets a player schedule the processes, and win by breaking a lock":                                                       "游戏：玩家决定执行顺序，锁出错就算赢",
-	"decides who owns the lock, from what Redis holds, and which promises are broken":                                        "根据 Redis 里的数据判断锁归谁，以及违反了哪些保证",
-	"is the program that runs the commands of the lab in every folder":                                                       "可以在任何目录里运行的命令行程序",
-	"finds the source code of the lab on this computer: a clone, or a module in the module cache":                            "查找本机上的项目源代码：克隆的仓库，或者模块缓存",
-	"runs the commands that package commands lists: it runs races, explores locks, judges exercises, and prints the results": "执行 commands 包列出的命令：运行故障场景、穷举执行顺序、检验练习，并输出结果",
-	"defines the interfaces of a lock, and Subject, which describes a lock to be judged":                                     "锁的接口，以及描述待检验的锁的 Subject",
-	"shows Markdown in a terminal: Render":                                                                                   "在终端里显示 Markdown：Render",
-	"examines a lock before it is judged: Check":                                                                             "检验之前先检查锁是否可用：Check",
-	"runs races on real Redis servers, in real time":                                                                         "在真实的 Redis 上按真实时间运行故障场景",
-	"writes everything that the lab can show into one HTML page":                                                             "把所有运行写进一个网页",
+	"builds a lock in any folder together with the judge":                                                                                                                    "把任意目录里的锁和 judge 一起编译",
+	"replaces some functions that a lock calls while it is judged":                                                                                                           "检验期间，代替锁调用的某些函数",
+	"judges a lock that is a program in another language, with its own Redis client":                                                                                         "检验用其他语言编写的锁，锁使用自己的 Redis 客户端",
+	"tests a lock on Redis, or the code that uses one, inside an ordinary go test and without a Redis server":                                                                "在普通的 go test 里检验锁或使用锁的代码，不需要 Redis 服务器",
+	"lets a player schedule the processes, and win by breaking a lock":                                                                                                       "游戏：玩家决定执行顺序，锁出错就算赢",
+	"decides who owns the lock, from what Redis holds, and which promises are broken":                                                                                        "根据 Redis 里的数据判断锁归谁，以及违反了哪些保证",
+	"is the program that runs the commands of the lab in every folder":                                                                                                       "可以在任何目录里运行的命令行程序",
+	"finds the source code of the lab on this computer: a clone, or a module in the module cache":                                                                            "查找本机上的项目源代码：克隆的仓库，或者模块缓存",
+	"runs the commands that package commands lists: it runs races, explores locks, judges exercises, and prints the results":                                                 "执行 commands 包列出的命令：运行故障场景、穷举执行顺序、检验练习，并输出结果",
+	"defines the interfaces of a lock, and Subject, which describes a lock to be judged":                                                                                     "锁的接口，以及描述待检验的锁的 Subject",
+	"shows Markdown in a terminal: Render":                                                                                                                                   "在终端里显示 Markdown：Render",
+	"examines a lock before it is judged: Check":                                                                                                                             "检验之前先检查锁是否可用：Check",
+	"runs races on real Redis servers, in real time":                                                                                                                         "在真实的 Redis 上按真实时间运行故障场景",
+	"writes everything that the lab can show into one HTML page":                                                                                                             "把所有运行写进一个网页",
 	"parses the goroutine stacks that the Go runtime prints: Parse for the text of a crash or a dump, Dump for the goroutines of this process, Callers for program counters": "解析 Go 运行时输出的 goroutine 调用栈：Parse 解析崩溃信息，Dump 返回本进程的 goroutine，Callers 解析程序计数器",
 
 	"shows long output one screen at a time": "分屏显示较长的输出",
@@ -54,9 +72,9 @@ var _ = translate.Add(translate.Table{
 	"has small locks for tests":                                        "测试用的小锁",
 	"defines the record of a run as data: a Trace is a list of Events": "一次运行的记录：Trace 是 Event 的列表",
 
-	"shows English texts in Chinese":                                         "把英文文字显示为中文",
-	"judges a lock in any folder":                                            "检验任意目录里的锁",
-	"reports what runs say about a lock":                                     "汇总锁的检验结果",
-	"defines the exercises, and judges the locks that readers write in them": "定义练习，并检验读者写的锁",
-	"runs processes that use the same lock, one step at a time":              "让使用同一把锁的多个进程逐步执行",
+	"shows English texts in Chinese":                                          "把英文文字显示为中文",
+	"judges a lock in any folder":                                             "检验任意目录里的锁",
+	"reports what runs say about a lock":                                      "汇总锁的检验结果",
+	"defines the exercises, and judges the locks that readers write in them":  "定义练习，并检验读者写的锁",
+	"runs processes that use the same lock, and tells the judge what they do": "运行使用同一把锁的多个进程，并把它们的行为告诉 judge",
 })

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"os/exec"
-	"path"
 	"slices"
 	"strings"
 )
@@ -39,21 +38,6 @@ func (g *Generator) packages() (all []goPackage, err error) {
 		all = append(all, p)
 	}
 	return all, nil
-}
-
-// packageTable says what each package does.
-func (g *Generator) packageTable([]string) (string, error) {
-	packages, err := g.packages()
-	text := "| package | what it does |\n|---|---|\n"
-	for _, p := range packages {
-		folder, name := p.name, path.Base(p.name)
-		does := strings.TrimPrefix(strings.TrimPrefix(p.doc, "Package "+name+" "), strings.ToUpper(name[:1])+name[1:]+" ") // of a program
-		if folder == "simulations" {
-			folder = ""
-		}
-		text += fmt.Sprintf("| [%s](../%s) | %s |\n", p.name, folder, strings.TrimSuffix(does, "."))
-	}
-	return text, err
 }
 
 // packageGraph draws which package under simulations imports which. It omits an import that follows from

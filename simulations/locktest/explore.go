@@ -76,7 +76,7 @@ func say(format string, args ...any) string { return translate.Text(fmt.Sprintf(
 const logColumns = 72
 
 // ownFrames matches the lines of the explorer in the stack that testify prints.
-var ownFrames = regexp.MustCompile(`(?m)^\s+\S.*(/simulations/(internal/\w+/[a-z]+|locktest/explore)\.go|runtime/asm_\w+\.s):\d+\n`)
+var ownFrames = regexp.MustCompile(`(?m)^[ \t]+.*(/simulations/(internal/\w+/[a-z]+|locktest/explore)\.go|runtime/asm_\w+\.s):\d+\n`)
 
 func describeFailure(result appcheck.Result, call call) string {
 	message := strings.Trim(ownFrames.ReplaceAllString(result.Failure, ""), "\n")

@@ -16,32 +16,8 @@ func TestInAnotherModule(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	shop, root := t.TempDir(), filepath.Join("..", "..")
-	require.NoError(t, os.CopyFS(shop, os.DirFS(filepath.Join("testdata", "shop"))))
-	sums, err := os.ReadFile(filepath.Join(root, "go.sum")) // so that no sum is downloaded
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(shop, "go.sum"), sums, 0o600))
-	root, err = filepath.Abs(root)
-	require.NoError(t, err)
-	server, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer server.Close()
-	go func() {
-		if connection, err := server.Accept(); err == nil {
-			connection.Close()
-			t.Error("TestLock uses the server of REDIS_URL, which other tests may need")
-		}
-	}()
-	run := func(args ...string) string {
-		command := exec.Command("go", args...)
-		command.Dir = shop
-		command.Env = append(os.Environ(), "LAB_LANG=", "REDIS_URL=redis://"+server.Addr().String())
-		output, _ := command.CombinedOutput()
-		return string(output)
-	}
-	run("mod", "init", "example.com/shop")
-	run("mod", "edit", "-require=redislocklab@v0.0.0", "-replace=redislocklab="+root)
-	run("mod", "tidy")
+	command := newModule(t, "shop")
+	run := func(args ...string) string { return command("go", args...) }
 	output := run("test", "-count=1", "-v", "./...")
 	for _, line := range []string{
 		"--- PASS: TestLock/misdelete",
@@ -66,4 +42,35 @@ func TestInAnotherModule(t *testing.T) {
 	again := run("test", "-v", "-run", "^TestLiteral$/^a_lock$/^gc-pause$", "./adapter")
 	require.Contains(t, again, "8s : paused before DEL")
 	require.Equal(t, 1, strings.Count(again, "BROKEN"), again)
+}
+
+// newModule makes a module of a folder in testdata, and returns a function that runs a command in it.
+func newModule(t *testing.T, folder string) func(program string, args ...string) string {
+	shop, root := t.TempDir(), filepath.Join("..", "..")
+	require.NoError(t, os.CopyFS(shop, os.DirFS(filepath.Join("testdata", folder))))
+	sums, err := os.ReadFile(filepath.Join(root, "go.sum")) // so that no sum is downloaded
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(filepath.Join(shop, "go.sum"), sums, 0o600))
+	root, err = filepath.Abs(root)
+	require.NoError(t, err)
+	server, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	t.Cleanup(func() { server.Close() })
+	go func() {
+		if connection, err := server.Accept(); err == nil {
+			connection.Close()
+			t.Error("TestLock uses the server of REDIS_URL, which other tests may need")
+		}
+	}()
+	run := func(program string, args ...string) string {
+		command := exec.Command(program, args...)
+		command.Dir = shop
+		command.Env = append(os.Environ(), "LAB_LANG=", "REDIS_URL=redis://"+server.Addr().String())
+		output, _ := command.CombinedOutput()
+		return string(output)
+	}
+	run("go", "mod", "init", "example.com/shop")
+	run("go", "mod", "edit", "-require=redislocklab@v0.0.0", "-replace=redislocklab="+root)
+	run("go", "mod", "tidy")
+	return run
 }

@@ -59,15 +59,17 @@ func TestRaceBetweenTwoLines(t *testing.T) {
 			text += note.Actor + "> " + note.Title() + "\n"
 		}
 	}
-	require.Equal(t, `deleted := int64(0)
+	require.Equal(t, `func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
 owner, err := l.client.Get(ctx, key(l.name)).Result() [A GET]
 A> paused before DEL
 > the lease ends
 B> SET NX PX 10s GET
 B> working
 A> resumes
-if owner == l.token {
-deleted, err = l.client.Del(ctx, key(l.name)).Result() [A DEL]
+if errors.Is(err, redis.Nil) { // the key is gone
+
+// Stage 3 fixes this: our lease can end here, and another process can acquire the lock.
+return l.client.Del(ctx, key(l.name)).Result() [A DEL]
 }
 `, text)
 }

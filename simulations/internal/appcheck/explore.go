@@ -44,7 +44,6 @@ type exploration struct {
 	t       *testing.T
 	program Program
 	bounds  Bounds
-	graph   *search.Graph[fingerprint]
 	result  Result
 
 	simplest *execution // of those that have failed
@@ -59,7 +58,7 @@ func Explore(t *testing.T, program Program, bounds Bounds) (Result, error) {
 	if err := bounds.check(); err != nil {
 		return Result{}, err
 	}
-	e := &exploration{t: t, program: program, bounds: bounds, graph: search.New(search.Options[fingerprint]{})}
+	e := &exploration{t: t, program: program, bounds: bounds}
 	err := e.search()
 	if e.simplest != nil {
 		return e.describeFailure(err == nil), nil
@@ -68,8 +67,9 @@ func Explore(t *testing.T, program Program, bounds Bounds) (Result, error) {
 }
 
 func (e *exploration) search() error {
+	graph := search.New(search.Options[fingerprint]{})
 	limit := e.bounds.MaxSteps
-	for batch := e.graph.NextBatch(1); len(batch) > 0; batch = e.graph.NextBatch(1) {
+	for batch := graph.NextBatch(1); len(batch) > 0; batch = graph.NextBatch(1) {
 		if e.steps >= limit {
 			e.result.Stopped = e.simplest == nil
 			return nil
@@ -84,12 +84,12 @@ func (e *exploration) search() error {
 			e.simplest = x
 			return nil
 		}
-		e.graph.Record(batch[0], x.transitions, x.failure != "")
+		graph.Record(batch[0], x.transitions, x.failure != "")
 		if x.failure == "" {
 			if err := e.checkRepeats(x); err != nil {
 				return err
 			}
-		} else if cheapest, _ := e.graph.Violation(); cheapest == x.schedule() {
+		} else if cheapest, _ := graph.Violation(); cheapest == x.schedule() {
 			e.simplest, limit = x, min(limit, e.steps+simplifyingWork)
 		}
 	}

@@ -169,7 +169,6 @@ func TestHandlers(t *testing.T) {
 				result := explore(t, lastTicket(2, h.buy), bounds)
 				require.Equal(t, h.fails[i], result.Failure != "", timeline(result))
 				require.False(t, result.Random)
-				t.Log(result.Runs, result.Schedule)
 			})
 		}
 	}

@@ -1,0 +1,105 @@
+package appcheck
+
+import (
+	"context"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+)
+
+func TestRefusals(t *testing.T) {
+	server := httptest.NewServer(http.NotFoundHandler())
+	defer server.Close()
+	idle := func(ctx context.Context, _ *redis.Client) { Step(ctx, "idle") }
+	runs := 0
+	for name, c := range map[string]struct {
+		program Program
+		want    string
+	}{
+		"a random delay at the end": {processes(idle, func(context.Context, *redis.Client) { time.Sleep(rand.N(time.Second)) }), "random delays"},
+		"a random delay after a conflict": {lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
+			polling(1+rand.N(time.Second), sell)(ctx, client, db)
+		}), "random delays"},
+		"data that outlives a run": {processes(idle, func(ctx context.Context, _ *redis.Client) {
+			if runs++; runs == 1 {
+				Step(ctx, "once")
+			}
+		}), "outlives a run"},
+		"a mutex": {func(run *Run) {
+			var mu sync.Mutex
+			lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
+				mu.Lock()
+				defer mu.Unlock()
+				sell(ctx, client, db)
+			})(run)
+		}, `sync.Mutex at guard_test.go:\d+`},
+		"HTTP": {processes(func(ctx context.Context, _ *redis.Client) {
+			request, _ := http.NewRequestWithContext(ctx, "GET", server.URL, nil)
+			_, _ = (&http.Client{Transport: &http.Transport{}}).Do(request)
+		}), `real network connection at guard_test.go:\d+`},
+		"a socket": {processes(func(context.Context, *redis.Client) {
+			if conn, err := net.Dial("tcp", server.Listener.Addr().String()); err == nil {
+				_, _ = conn.Read(make([]byte, 1))
+				<-never
+			}
+		}), `real network connection at guard_test.go:\d+`},
+		"a loop of steps": {processes(func(ctx context.Context, _ *redis.Client) {
+			for {
+				Step(ctx, "look")
+			}
+		}), "needs a sleep"},
+		"a goroutine without the context": {processes(func(context.Context, *redis.Client) {
+			go Step(context.Background(), "write")
+		}), "cannot tell its process"},
+		"an unknown command": {processes(func(ctx context.Context, client *redis.Client) { client.Wait(ctx, 1, 0) }), "does not support WAIT"},
+		"no Wait":            {func(run *Run) { run.Process(idle) }, "run.Wait once"},
+		"a second Wait":      {func(run *Run) { processes(idle)(run); run.Wait() }, "run.Wait once"},
+		"no process":         {processes(), "one to four"},
+		"five processes":     {processes(idle, idle, idle, idle, idle), "one to four"},
+		"a blocked test":     {func(*Run) { <-make(chan int) }, `blocked for ever at guard_test.go:\d+`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := Explore(t, c.program, within(0, 0))
+			require.Error(t, err)
+			require.Regexp(t, c.want, err.Error())
+		})
+	}
+}
+
+func TestChannelFromOutside(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	_, err := Explore(t, processes(func(context.Context, *redis.Client) { <-never }), DefaultBounds())
+	require.ErrorContains(t, err, "not simulated")
+}
+
+// After an expiry, the ticker and the stop of this watchdog are both ready.
+func TestSelectAfterAnExpiry(t *testing.T) {
+	watched := func(ctx context.Context, client *redis.Client) {
+		client.Set(ctx, "key", "", ttl)
+		stop := make(chan struct{})
+		defer close(stop)
+		go func() {
+			for ticks := time.Tick(3 * time.Second); ; {
+				select {
+				case <-ticks:
+					client.Expire(ctx, "key", ttl)
+				case <-stop:
+					return
+				}
+			}
+		}()
+		Step(ctx, "work")
+	}
+	result := explore(t, processes(watched, watched), DefaultBounds())
+	require.Empty(t, result.Failure)
+	require.True(t, result.Random)
+}

@@ -1,0 +1,46 @@
+package locktest
+
+import (
+	"os"
+	"regexp"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestExploreInAnotherModule(t *testing.T) {
+	if testing.Short() || runtime.GOOS == "windows" {
+		t.Skip("slow, and needs sh")
+	}
+	run := newModule(t, "tickets")
+	output := run("go", "test", "-count=2", "-v")
+	for _, text := range []string{
+		`"2" is not less than or equal to "1"`,
+		"--- PASS: TestParallel ",
+		"runs pass: 2 processes, no expiry, up to 1 fault (crash)",
+		"failover: Redis loses its last write",
+		"--- FAIL: TestWorkLimit", "add locktest.Preemptions(2), or raise locktest.MaxSteps",
+		"cannot explore this test: Expiries, Faults and Preemptions must not be negative",
+		"pass run instead of t",
+	} {
+		require.Contains(t, output, text)
+	}
+
+	// Each printed command repeats its run.
+	failure := regexp.MustCompile(`(?m)((?:^ +[\d.]+s  .*\n(?:^ {18,}\S.*\n)*)+) *\n +Repeat this run:\n +(.*)`)
+	failures := failure.FindAllStringSubmatch(output, 2)
+	require.Len(t, failures, 2, output)
+	words := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	for _, f := range failures {
+		require.Contains(t, words(run("sh", "-c", f[2])), words(f[0]))
+	}
+	require.Contains(t, run("sh", "-c", "LOCKTEST_SCHEDULE=AAAA go test -v -run LastTicket"), "only the run AAAA was tried")
+
+	for _, page := range []string{"../docs/test-your-code.md", "../docs/test-your-code.zh-CN.md"} {
+		text, err := os.ReadFile(page)
+		require.NoError(t, err)
+		require.Contains(t, words(string(text)), words(failures[0][0]), "%s must show the real output", page)
+	}
+}
