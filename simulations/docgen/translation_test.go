@@ -38,7 +38,7 @@ func TestASectionInOneLanguageOnly(t *testing.T) {
 func TestEveryPackageIsDescribedInChinese(t *testing.T) {
 	page, err := os.ReadFile("../docs/architecture.zh-CN.md")
 	require.NoError(t, err)
-	rows := regexp.MustCompile(`(?m)^\| \[.*\]\(\.\./.*\) \| (.*) \|$`).FindAllStringSubmatch(string(page), -1)
+	rows := regexp.MustCompile(`(?m)^\|.*\| \[.*\]\(\.\./.*\) \| (.*) \|$`).FindAllStringSubmatch(string(page), -1)
 	require.NotEmpty(t, rows)
 	for _, row := range rows {
 		require.Regexp(t, `\p{Han}`, row[1], "translate it in chinese_packages.go")
