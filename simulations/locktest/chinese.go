@@ -17,6 +17,7 @@ var _ = translate.Add(translate.Table{
 	passes:           "全部 $1 次运行都通过：$2 个进程，$3",
 	replayPasses:     "只运行了 $1，结果通过：",
 	randomSelect:     "超时或故障之后，代码做了随机选择（很可能在 select 里），这些选择的结果没有全部尝试",
+	equalSteps:       "同一个进程的多个 goroutine 有无法区分的步骤，可能漏掉了部分执行顺序；请让每个 goroutine 先调用一个描述不同的 Step",
 	runFails:         "有一次运行失败：",
 	failsSometimes:   "这个调度序列不是每次都失败。常见原因：随机延迟、select 有多个分支同时就绪，或者上一次运行留下的数据。",
 	repeatRun:        "复现这次运行：",

@@ -31,6 +31,13 @@ func (l labels) Register(p *sim.Process, cmd redis.Cmder) {
 	l.world.registerTokens(l.world.actorOf(p), cmd)
 }
 
+func (labels) SortKey(cmd redis.Cmder) string {
+	if args := cmd.Args(); len(args) > 1 {
+		return sim.ArgText(args[1])
+	}
+	return ""
+}
+
 func (l labels) Argument(value string) string { return l.world.labelToken(value) }
 
 func (l labels) Reply(_ redis.Cmder, value string) string {

@@ -37,6 +37,9 @@ func (x *execution) choices() (choices []search.Choice) {
 			choices = append(choices, choice(schedule.Step(schedule.Tick, nth), expiryCost))
 		}
 	}
+	if x.mayProlong() {
+		choices = append(choices, choice(schedule.Wait, 0))
+	}
 	if x.mayInject(Failover) {
 		for nth := range x.replicas {
 			choices = append(choices, choice(schedule.Step(schedule.Failover, nth), faultCost))
@@ -102,8 +105,16 @@ type poll struct {
 	last     time.Duration
 }
 
+// pollName omits the values of a command, which can differ in each attempt.
+func pollName(step *sim.Step) string {
+	if step.IsCommand {
+		return step.Point + step.FirstArg
+	}
+	return step.SortKey
+}
+
 func (p *process) countPoll(step *sim.Step) {
-	name := step.Point + step.FirstArg
+	name := pollName(step)
 	if before := p.polls[name]; before.instants == 0 || before.last != step.Since {
 		p.polls[name] = poll{before.instants + 1, step.Since}
 	}
@@ -112,5 +123,5 @@ func (p *process) countPoll(step *sim.Step) {
 // isPolling reports whether the process has taken its next step at two instants before.
 func (p *process) isPolling() bool {
 	steps := p.SchedulableSteps()
-	return len(steps) > 0 && p.polls[steps[0].Point+steps[0].FirstArg].instants >= 2
+	return len(steps) > 0 && p.polls[pollName(steps[0])].instants >= 2
 }

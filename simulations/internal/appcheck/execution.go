@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/alicebob/miniredis/v2/server"
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/embedded"
@@ -38,13 +39,15 @@ type execution struct {
 	bounds    Bounds
 	runtime   *sim.Runtime
 	server    *embedded.Server
+	commands  *server.Server // knows which commands only read
 	recorder  *recorder
 	processes []*process
 	replicas  []*embedded.Server // see failover.go
 
-	bubble  atomic.Value // its number
-	phase   atomic.Int32
-	refusal chan error
+	bubble        atomic.Value // its number
+	testGoroutine string
+	phase         atomic.Int32
+	refusal       chan error
 
 	mu      sync.Mutex
 	client  *redis.Client // of Run.Redis
@@ -53,6 +56,7 @@ type execution struct {
 	taken       []string
 	last        *process // took the last step; nil if time has passed since
 	expiries    int
+	prolonged   int // steps "w"
 	faults      int
 	preemptions int
 	stepsAtOnce int           // since time has last passed
@@ -61,8 +65,9 @@ type execution struct {
 	fingerprint     fingerprint
 	transitions     []search.Transition[fingerprint] // after the planned steps
 	diverged        bool                             // the planned steps did not lead to the expected state
-	redundant       bool                             // the last step had a fault that does not apply to it
+	redundant       bool                             // the last step has turned out to be impossible
 	completed       bool                             // the program has ended
+	ambiguous       bool                             // two steps of one process looked the same
 	failedOuterTest bool
 }
 
@@ -115,11 +120,13 @@ const maxStepsAtOnce = 2000
 func (x *execution) take(step string) {
 	x.taken = append(x.taken, step)
 	if x.stepsAtOnce++; x.stepsAtOnce > maxStepsAtOnce {
-		x.refuse(busyLoop, maxStepsAtOnce)
+		x.refuse(busyLoop)
 	}
 	switch index, nth, fault := schedule.ParseStep(step); step[:1] {
 	case schedule.Tick:
 		x.expire(nth)
+	case schedule.Wait:
+		x.prolong()
 	case schedule.Failover:
 		x.failOver(nth + 1)
 	default:
@@ -135,7 +142,7 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 	if fault != sim.NoFault {
 		x.faults++
 	}
-	x.last = p
+	x.last, p.delayed = p, false
 	if !p.Began() { // the start and the first step are one, if there is exactly one first step
 		p.Begin()
 		steps := p.SchedulableSteps()
@@ -167,8 +174,12 @@ func (x *execution) updateFingerprint() {
 	x.fingerprint = mix(mix(x.fingerprint, x.runtime.Now()), x.recorder.lines)
 	for _, p := range x.processes {
 		x.fingerprint = mix(x.fingerprint, p.InCall())
-		for _, step := range p.SchedulableSteps() {
+		steps := p.SchedulableSteps()
+		for i, step := range steps {
 			x.fingerprint = mix(x.fingerprint, step.Point)
+			if i > 0 && step.Since == steps[i-1].Since && step.SortKey == steps[i-1].SortKey {
+				x.ambiguous = true
+			}
 		}
 	}
 }

@@ -29,6 +29,7 @@ type Result struct {
 	Processes int
 	Runs      int
 	Stopped   bool // Bounds.MaxSteps was reached before every run was tried, and none has failed
+	Ambiguous bool // goroutines of one process had steps that look the same, so one of their orders may be missing
 	Random    bool // some runs had several outcomes after an expiry or a fault, and only one was explored
 }
 
@@ -79,6 +80,7 @@ func (e *exploration) search() error {
 			return err
 		}
 		e.result.Runs++
+		e.result.Ambiguous = e.result.Ambiguous || x.ambiguous
 		e.result.Processes = len(x.processes)
 		if x.failure != "" && (x.diverged || x.schedule() == "" || x.failedOuterTest) { // the search cannot go on
 			e.simplest = x
@@ -136,8 +138,10 @@ func (e *exploration) checkRepeats(x *execution) error {
 // describeFailure returns the simplest failure. If the program can run again, it repeats the run, to add source lines
 // and to find out whether it fails every time.
 func (e *exploration) describeFailure(canRun bool) Result {
-	const confirmations = 5
-	x := e.simplest
+	x, confirmations := e.simplest, 5
+	if len(x.taken) > maxDetailed {
+		confirmations = 1
+	}
 	e.result.Schedule = x.shortSchedule()
 	for i := 0; i < confirmations && canRun && !x.failedOuterTest; i++ {
 		again, err := e.execute(plan{steps: x.taken, detailed: i == 0})

@@ -167,3 +167,30 @@ func TestReplayRejectsOtherSchedules(t *testing.T) {
 		require.ErrorContains(t, err, want)
 	}
 }
+
+func TestGoroutinesWithSimilarCommands(t *testing.T) {
+	for values, orders := range map[string]int{"abc": 6, "aa": 1} {
+		seen := map[string]bool{}
+		result := explore(t, func(run *Run) {
+			processes(func(ctx context.Context, client *redis.Client) {
+				var all sync.WaitGroup
+				for _, value := range values {
+					all.Go(func() { client.Append(ctx, "key", string(value)) })
+				}
+				all.Wait()
+			})(run)
+			seen[run.Redis().Get(context.Background(), "key").Val()] = true
+		}, DefaultBounds())
+		require.Len(t, seen, orders)
+		require.Equal(t, values == "aa", result.Ambiguous)
+	}
+}
+
+// Only the text of the missing script belongs to the step of its EVALSHA.
+func TestOtherScriptIsAStep(t *testing.T) {
+	f := func(ctx context.Context, client *redis.Client) {
+		client.EvalSha(ctx, strings.Repeat("0", 40), nil)
+		client.Eval(ctx, "return 1", nil)
+	}
+	require.Equal(t, 6, explore(t, processes(f, f), DefaultBounds()).Runs)
+}

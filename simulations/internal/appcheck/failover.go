@@ -34,5 +34,8 @@ func (x *execution) failOver(lost int) {
 	x.server.Miniredis = x.replicas[len(x.replicas)-lost].Miniredis
 	x.replicas = nil
 	primary.Close()
+	for _, p := range x.processes {
+		p.BreakWatch()
+	}
 	x.runtime.RunUntilBlocked()
 }

@@ -63,3 +63,49 @@ func TestCorrectHandlerSurvivesEveryFault(t *testing.T) {
 	require.False(t, e.result.Stopped)
 	require.Zero(t, e.leaking)
 }
+
+func TestFailoverEndsAWatch(t *testing.T) {
+	require.Empty(t, explore(t, func(run *Run) {
+		processes(func(ctx context.Context, client *redis.Client) {
+			client.Set(ctx, "n", 1, 0)
+			_ = client.Watch(ctx, func(tx *redis.Tx) error {
+				read, _ := tx.Get(ctx, "n").Int64()
+				replies, err := tx.TxPipelined(ctx, func(p redis.Pipeliner) error { return p.Incr(ctx, "n").Err() })
+				if err == nil && replies[0].(*redis.IntCmd).Val() != read+1 {
+					run.Fail("EXEC has ignored a change")
+				}
+				return err
+			}, "n")
+			if client.Incr(ctx, "other").Err() != nil {
+				run.Fail("the client has not reconnected")
+			}
+		})(run)
+	}, within(0, Failover)).Failure)
+}
+
+func TestCrashedProcessAssertsNothing(t *testing.T) {
+	require.Empty(t, explore(t, func(run *Run) {
+		processes(func(ctx context.Context, client *redis.Client) {
+			subscription := client.Subscribe(ctx, "news")
+			defer subscription.Close()
+			go client.Publish(ctx, "news", "")
+			if _, err := subscription.ReceiveMessage(ctx); err != nil {
+				run.Fail(err.Error())
+			}
+		})(run)
+	}, within(0, Crash)).Failure)
+}
+
+// Only a pause lets a lease end between a command and its reply.
+func TestPauseDelaysTheReply(t *testing.T) {
+	program := func(run *Run) {
+		processes(func(ctx context.Context, client *redis.Client) {
+			client.Set(ctx, "key", "", ttl)
+			if run.Redis().Exists(ctx, "key").Val() == 0 {
+				run.Fail("expired")
+			}
+		})(run)
+	}
+	require.Empty(t, explore(t, program, within(1, 0)).Failure)
+	require.Equal(t, "AstA", explore(t, program, within(1, Pause)).Schedule)
+}

@@ -58,6 +58,9 @@ func TestRefusals(t *testing.T) {
 		"a goroutine without the context": {processes(func(context.Context, *redis.Client) {
 			go Step(context.Background(), "write")
 		}), "cannot tell its process"},
+		"the client of the setup": {func(run *Run) {
+			processes(func(ctx context.Context, _ *redis.Client) { run.Redis().Incr(ctx, "n") })(run)
+		}, `run.Redis at guard_test.go:\d+`},
 		"an unknown command": {processes(func(ctx context.Context, client *redis.Client) { client.Wait(ctx, 1, 0) }), "does not support WAIT"},
 		"no Wait":            {func(run *Run) { run.Process(idle) }, "run.Wait once"},
 		"a second Wait":      {func(run *Run) { processes(idle)(run); run.Wait() }, "run.Wait once"},

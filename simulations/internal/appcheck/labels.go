@@ -29,6 +29,27 @@ func (l labels) Register(p *sim.Process, cmd redis.Cmder) {
 	}
 }
 
+// SortKey has all arguments, so that "A2" means the same goroutine in every run.
+func (labels) SortKey(cmd redis.Cmder) string {
+	var text strings.Builder
+	for _, arg := range cmd.Args() {
+		text.WriteString(withoutRandomWords(sim.ArgText(arg)) + " ")
+	}
+	if cmd.Name() == "evalsha" && len(cmd.Args()) > 1 { // the SHA-1 only looks random
+		text.WriteString(sim.ArgText(cmd.Args()[1]))
+	}
+	return text.String()
+}
+
+func withoutRandomWords(text string) string {
+	for word := range strings.FieldsFuncSeq(text, separatesWords) {
+		if looksRandom(word) {
+			text = strings.Replace(text, word, "", 1)
+		}
+	}
+	return text
+}
+
 func (l labels) Argument(value string) string {
 	const longest = 256 // longer values are scripts, or are cut off in a timeline
 	if len(value) < token.MinLength || len(value) > longest {

@@ -65,7 +65,7 @@ func (r *recorder) NameScript(sha, name string) {
 	}
 }
 
-func (r *recorder) Endless() { r.x.refuse(busyLoop, maxStepsAtOnce) }
+func (r *recorder) Endless() { r.x.refuse(busyLoop) }
 
 // setResult sets the result of the last call of Step in a process.
 func (r *recorder) setResult(process, result string) {

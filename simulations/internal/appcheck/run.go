@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"strings"
 	"sync/atomic"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
@@ -25,6 +27,7 @@ type process struct {
 	main      func(context.Context, *redis.Client)
 	goroutine atomic.Value // the number of the goroutine that runs main
 	polls     map[string]poll
+	delayed   bool // an expiry has delayed its next step
 }
 
 // Process adds a process, which starts in Wait.
@@ -46,6 +49,7 @@ func (r *Run) Wait() {
 	if len(x.processes) == 0 || !x.phase.CompareAndSwap(settingUp, running) {
 		x.refuse(wrongCalls)
 	}
+	x.commands = x.server.Server()
 	for _, p := range x.processes {
 		p.Ready()
 		p.StartProgram(p.run)
@@ -64,8 +68,19 @@ func (r *Run) Redis() *redis.Client {
 	defer r.x.mu.Unlock()
 	if r.x.client == nil {
 		r.x.client = r.x.server.Connect().(*redis.Client)
+		r.x.client.AddHook(clienthook.Hook(r.x.refuseHiddenWrites))
 	}
 	return r.x.client
+}
+
+// refuseHiddenWrites stops a process that works with the client of Run.Redis, because it would pass without any steps.
+func (x *execution) refuseHiddenWrites(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+	for _, cmd := range cmds {
+		if x.phase.Load() == running && !x.commands.IsReadOnlyCommand(strings.ToUpper(cmd.Name())) {
+			x.refuse(setupClient, currentLine())
+		}
+	}
+	return send(ctx, cmds)
 }
 
 // Fail makes the run fail with a message. The caller continues.
@@ -90,6 +105,7 @@ func (x *execution) runProgram(program Program) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
+		x.testGoroutine = currentGoroutine()
 		x.protect("", func() { program(&Run{x}) })
 	}()
 	<-done
@@ -119,7 +135,6 @@ func (x *execution) protect(name string, code func()) {
 	returned := false
 	defer func() {
 		switch reason := recover(); {
-		case name != "" && x.processes[name[0]-'A'].Dead(): // the crash has closed its connections
 		case reason != nil && name != "":
 			x.fail(translate.Text(fmt.Sprintf(processPanics, name, currentLine(), fmt.Sprint(reason))))
 		case reason != nil:
@@ -132,8 +147,12 @@ func (x *execution) protect(name string, code func()) {
 	returned = true
 }
 
-// fail adds a message to the failure of the run, unless the run is being closed: then all commands fail.
+// fail adds a message to the failure of the run, unless the run is being closed or the calling process has crashed:
+// then the connections are closed, and all commands fail.
 func (x *execution) fail(message string) {
+	if p := x.currentProcess(); p != nil && p.Dead() {
+		return
+	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if x.phase.Load() != closing {

@@ -2,6 +2,7 @@ package appcheck
 
 import (
 	"context"
+	"fmt"
 	"runtime"
 	"sync"
 	"sync/atomic"
@@ -24,14 +25,14 @@ const stepPoint = "a step"
 // Step blocks until the schedule lets the calling process continue. It does nothing outside of a process.
 func Step(ctx context.Context, description string) {
 	p := processOf(ctx)
-	if p == nil {
+	if p == nil || p.x.phase.Load() == asserting && currentGoroutine() == p.x.testGoroutine {
 		return
 	}
 	callers := new([32]uintptr)
 	runtime.Callers(2, callers[:])
 	token := p.NewRunToken()
 	defer token.Release()
-	token.YieldStep(stepPoint, description)
+	token.YieldStep(stepPoint, fmt.Sprint(withoutRandomWords(description), callers[:4]))
 	p.Record(trace.Event{Kind: trace.Stepped, Call: description, Callers: callers})
 }
 
@@ -59,14 +60,20 @@ func processOf(ctx context.Context) *process {
 	if x.phase.Load() == settingUp {
 		return nil
 	}
+	p := x.currentProcess()
+	if p == nil && x.phase.Load() == running {
+		x.refuse(foreignContext, currentLine())
+	}
+	return p
+}
+
+// currentProcess returns the process whose function runs in the calling goroutine, or nil.
+func (x *execution) currentProcess() *process {
 	goroutine := currentGoroutine()
 	for _, p := range x.processes {
 		if p.goroutine.Load() == goroutine {
 			return p
 		}
-	}
-	if x.phase.Load() == running {
-		x.refuse(foreignContext, currentLine())
 	}
 	return nil
 }

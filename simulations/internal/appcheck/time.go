@@ -10,14 +10,26 @@ import (
 	"redislocklab/simulations/translate"
 )
 
+const (
+	maxRunSteps  = 10_000 // a process that polls fast would take minutes to reach the time limit
+	maxProlonged = 10     // a process that polls can wake up any number of times
+)
+
+func (x *execution) unfinished() []*process {
+	return slices.DeleteFunc(slices.Clone(x.processes), func(p *process) bool { return p.Dead() || !p.InCall() })
+}
+
 // sleepWhileIdle lets time pass while every process that has not ended sleeps or waits. The run fails at the time limit.
 func (x *execution) sleepWhileIdle() {
 	for !x.failed() && !slices.ContainsFunc(x.processes, (*process).canStep) {
-		unfinished := slices.DeleteFunc(slices.Clone(x.processes), func(p *process) bool { return p.Dead() || !p.InCall() })
+		unfinished := x.unfinished()
 		if len(unfinished) == 0 {
 			return
 		}
-		if x.slept >= x.bounds.TimeLimit {
+		if len(x.taken) >= maxRunSteps {
+			x.fail(translate.Text(fmt.Sprintf(longRun, maxRunSteps)))
+		}
+		if x.slept >= x.bounds.TimeLimit || len(x.taken) >= maxRunSteps {
 			for _, p := range unfinished {
 				x.fail(translate.Text(fmt.Sprintf(notEnded, p.Name, trace.Seconds(x.slept), sourceLine(p.stack()))))
 			}
@@ -37,8 +49,43 @@ func (x *execution) expire(nth int) {
 	for x.runtime.Now() < end {
 		x.sleep(end)
 	}
-	// Timers have fired meanwhile, but a paused process would only run now. Its client would not send a new command
-	// whose context has ended.
+	x.cancelOutdated(began)
+	for _, p := range x.processes {
+		p.delayed = p.canStep()
+	}
+}
+
+// mayProlong reports whether only delayed processes have a step, while another one sleeps. They need not resume yet.
+// Otherwise, the shortest sleep of the next holder of a lock would let the previous holder finish first.
+func (x *execution) mayProlong() bool {
+	if x.expiries == 0 || x.prolonged == maxProlonged || slices.ContainsFunc(x.processes, (*process).isOnTime) {
+		return false
+	}
+	interrupted := func(p *process) bool { return p.delayed && p.Began() }
+	sleeps := func(p *process) bool { return !p.canStep() }
+	return slices.ContainsFunc(x.processes, interrupted) && slices.ContainsFunc(x.unfinished(), sleeps)
+}
+
+func (p *process) isOnTime() bool { return p.canStep() && !p.delayed }
+
+// prolong keeps the delayed processes waiting until another one has a step, or has ended.
+func (x *execution) prolong() {
+	x.prolonged++
+	began, unfinished := x.runtime.Now(), len(x.unfinished())
+	end := began + min(x.bounds.TimeLimit, time.Hour)
+	for !slices.ContainsFunc(x.processes, (*process).isOnTime) && len(x.unfinished()) == unfinished {
+		if x.runtime.Now() >= end { // the others wait for a delayed process
+			x.redundant = true
+			return
+		}
+		x.sleep(end)
+	}
+	x.cancelOutdated(began)
+}
+
+// cancelOutdated ends a delay. Timers have fired since it began, but a paused process would only run now. Its client
+// would not send a new command whose context has ended.
+func (x *execution) cancelOutdated(began time.Duration) {
 	for _, step := range x.runtime.PendingSteps() {
 		if step.Since > began && step.Context != nil && step.Context.Err() != nil {
 			step.Cancelled = true

@@ -85,3 +85,35 @@ func TestProcessThatDoesNotEnd(t *testing.T) {
 		require.Regexp(t, `process A has not ended after 25s of simulated time; it is at \w+_test.go:\d+`, result.Failure, name)
 	}
 }
+
+// Wherever the next holder sleeps, the previous one can stay paused meanwhile.
+func TestSleepsHideNoExpiry(t *testing.T) {
+	for _, lock := range []func(handler) handler{withStage3, withStage5} {
+		for sleeps := range 8 {
+			sleep := func(place int) { time.Sleep(time.Duration(sleeps>>place&1) * time.Millisecond) }
+			buy := lock(func(ctx context.Context, _ *redis.Client, db *database) {
+				sleep(0)
+				left := db.read(ctx)
+				sleep(1)
+				if left > 0 {
+					db.write(ctx, left-1)
+				}
+			})
+			result := explore(t, lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
+				sleep(2)
+				buy(ctx, client, db)
+			}), within(1, 0))
+			require.Equal(t, "oversold\n", result.Failure, "sleeps %03b", sleeps)
+		}
+	}
+}
+
+func TestFastPollEndsBeforeTheTimeLimit(t *testing.T) {
+	result := explore(t, processes(func(ctx context.Context, _ *redis.Client) {
+		for {
+			Step(ctx, "look")
+			time.Sleep(time.Millisecond)
+		}
+	}), DefaultBounds())
+	require.Contains(t, result.Failure, "after 10000 steps")
+}

@@ -2,7 +2,8 @@
 //
 // "A" lets process A execute its next step. Its first step also starts its program. "A2" is the second of the steps
 // that A could execute, for example while its watchdog has a command as well. A lower-case letter after a step is a
-// fault at that step. "t" lets time pass, and "f" is a failover; a number selects one of several possibilities.
+// fault at that step. "t" lets time pass, "w" prolongs that delay, and "f" is a failover.
+// A number selects one of several possibilities.
 package schedule
 
 import (
@@ -16,6 +17,7 @@ import (
 // The steps that belong to no process.
 const (
 	Tick     = "t"
+	Wait     = "w"
 	Failover = "f"
 )
 
@@ -49,7 +51,7 @@ var FaultLetters = func() (letters string) {
 // HasFault reports whether a step injects a fault into a process.
 func HasFault(step string) bool { return strings.ContainsAny(step, FaultLetters) }
 
-var stepPattern = regexp.MustCompile(`[A-D]\d*[` + FaultLetters + `]?|[tf]\d*`)
+var stepPattern = regexp.MustCompile(`[A-D]\d*[` + FaultLetters + `]?|[tf]\d*|w`)
 
 // Split returns the steps of a schedule. It skips what is no step.
 func Split(schedule string) []string { return stepPattern.FindAllString(schedule, -1) }

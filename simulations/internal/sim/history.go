@@ -63,7 +63,7 @@ func (rt *Runtime) recordWatchedWrites() {
 	for _, p := range rt.Processes {
 		if slices.ContainsFunc(p.watches, func(x watch) bool { return x.server.writes(x.keys) != x.writes }) {
 			p.watches = nil
-			p.AddToHistory(rt.Now(), "", "p watched key was written")
+			p.AddToHistory(rt.Now(), "", "a watched key was written")
 		}
 	}
 }

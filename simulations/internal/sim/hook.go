@@ -124,10 +124,13 @@ func (r *roundTrip) yieldBeforeSending(ctx context.Context) *Step {
 // requestLost reports whether the request does not arrive. timedOut: the client has given it up.
 func (r *roundTrip) requestLost(timedOut bool) bool {
 	p, rt := r.process, r.process.rt
-	if !p.network.partitioned && !p.network.loseNext && !timedOut && !r.tooLate(p.network.delay) {
+	if !p.network.partitioned && !p.network.loseNext && !p.network.brokenWatch && !timedOut && !r.tooLate(p.network.delay) {
 		return false
 	}
 	p.network.loseNext = false
+	if name := r.cmd.Name(); name == "exec" || name == "unwatch" {
+		p.network.brokenWatch = false
+	}
 	command := r.traceCommand()
 	if timedOut {
 		command.Reply = trace.Reply{Error: true, Text: "no reply"}

@@ -25,6 +25,8 @@ type Driver interface {
 type Labels interface {
 	// Register is called before Redis executes a command.
 	Register(*Process, redis.Cmder)
+	// SortKey returns Step.SortKey for a command. Any goroutine can call it at any time.
+	SortKey(redis.Cmder) string
 	// Argument returns the label of an argument.
 	Argument(value string) string
 	// Reply returns the label of the reply to a command.

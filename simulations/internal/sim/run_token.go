@@ -54,7 +54,7 @@ func (t *RunToken) YieldStep(point, detail string) {
 		defer exitAfterEnd()
 	}
 	t.process.exitIfDead()
-	t.block(&Step{Point: point, FirstArg: detail, Schedulable: true})
+	t.block(&Step{Point: point, SortKey: detail, Schedulable: true})
 	t.process.exitIfDead()
 }
 
@@ -62,7 +62,7 @@ func (t *RunToken) YieldStep(point, detail string) {
 func (t *RunToken) yieldCommand(ctx context.Context, cmd redis.Cmder) *Step {
 	t.process.exitIfDead()
 	s := &Step{
-		Point: cmd.Name(), FirstArg: firstArg(cmd), scriptKey: scriptKey(cmd), Schedulable: true,
+		Point: cmd.Name(), FirstArg: firstArg(cmd), SortKey: t.rt.Labels.SortKey(cmd), Schedulable: true,
 		IsCommand: true, Context: ctx, ReadTimeout: ReadTimeoutOf(cmd),
 	}
 	t.block(s)
@@ -72,7 +72,7 @@ func (t *RunToken) yieldCommand(ctx context.Context, cmd redis.Cmder) *Step {
 
 // yieldPipelined is YieldStep for a command that has left its process.
 func (t *RunToken) yieldPipelined(point, firstArg string) {
-	t.block(&Step{Point: point, FirstArg: firstArg, Schedulable: true, IsCommand: true, pipelined: true})
+	t.block(&Step{Point: point, FirstArg: firstArg, SortKey: firstArg, Schedulable: true, IsCommand: true, pipelined: true})
 }
 
 // yieldInFlight is yield for a command that has left its process. A crash does not end it.

@@ -12,6 +12,7 @@ type Step struct {
 	Process     *Process
 	Point       string        // the command that it sends, or the name of the yield point
 	FirstArg    string        // of the command
+	SortKey     string        // orders the steps that reach the same point at the same time
 	Since       time.Duration // when it arrived
 	Schedulable bool          // the driver chooses when it happens: a command, or a call of YieldStep
 	IsCommand   bool
@@ -23,10 +24,9 @@ type Step struct {
 	Cancelled bool // the client refuses to send it, because Context has ended
 
 	token        *RunToken
-	scriptKey    string // the first key of a script
-	pipelined    bool   // a command of a pipeline, after the first: it has been sent
-	inFlight     bool   // a command between its process and the server: it always resumes
-	wokenByOther bool   // it arrived without the run token: the command of another process may have woken it
+	pipelined    bool // a command of a pipeline, after the first: it has been sent
+	inFlight     bool // a command between its process and the server: it always resumes
+	wokenByOther bool // it arrived without the run token: the command of another process may have woken it
 	resumed      chan struct{}
 }
 
@@ -145,8 +145,8 @@ func (rt *Runtime) addStep(s *Step) {
 	}
 	rt.pending = append(rt.pending, s)
 	slices.SortStableFunc(rt.pending, func(s, other *Step) int {
-		return cmp.Or(cmp.Compare(s.Since, other.Since), cmp.Compare(s.Point, other.Point), cmp.Compare(s.FirstArg, other.FirstArg),
-			woken(s)-woken(other), cmp.Compare(s.token.server, other.token.server), cmp.Compare(s.scriptKey, other.scriptKey))
+		return cmp.Or(cmp.Compare(s.Since, other.Since), cmp.Compare(s.Point, other.Point), cmp.Compare(s.SortKey, other.SortKey),
+			woken(s)-woken(other), cmp.Compare(s.token.server, other.token.server))
 	})
 }
 

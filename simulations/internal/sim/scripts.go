@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"crypto/sha1"
+	"encoding/hex"
 	"strings"
 
 	"github.com/redis/go-redis/v9"
@@ -31,14 +33,6 @@ func nameInScript(text string) string {
 	return name
 }
 
-// scriptKey returns the first key of a script; "" for other commands.
-func scriptKey(cmd redis.Cmder) string {
-	if args := cmd.Args(); len(args) > 3 && strings.HasPrefix(cmd.Name(), "eval") && ArgText(args[2]) != "0" {
-		return ArgText(args[3])
-	}
-	return ""
-}
-
 // scriptMissing reports whether the server does not know the script of an EVALSHA.
 func (p *Process) scriptMissing(cmd redis.Cmder, err error) bool {
 	if cmd.Name() != "evalsha" || err == nil || !strings.HasPrefix(err.Error(), "NOSCRIPT") {
@@ -56,6 +50,9 @@ func (p *Process) isRequestedScript(cmd redis.Cmder) bool {
 	defer p.rt.mu.Unlock()
 	if p.requestedScript == "" || cmd.Name() != "eval" {
 		return false
+	}
+	if sum := sha1.Sum([]byte(firstArg(cmd))); !strings.EqualFold(hex.EncodeToString(sum[:]), p.requestedScript) {
+		return false // the client has loaded that script in another way
 	}
 	name := nameInScript(firstArg(cmd))
 	p.rt.scriptNames[p.requestedScript] = name

@@ -38,7 +38,7 @@ type Config struct {
 	// KeepHistory records what each process has sent and received, for Process.History.
 	KeepHistory bool
 
-	// FreezeCrashed blocks the goroutines of a crashed process until Close, so that no deferred call runs before.
+	// FreezeCrashed blocks each goroutine of a crashed process at its next yield point, until Close.
 	// Otherwise they exit, and the context of the process ends at the crash.
 	FreezeCrashed bool
 }
