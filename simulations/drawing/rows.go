@@ -47,6 +47,8 @@ func actionWithArguments(e trace.Event) string {
 	switch {
 	case e.Kind == trace.FailedOver && e.Call != "":
 		return translate.Text(e.Call)
+	case isScript(e.Command) && !strings.HasSuffix(e.Command.Script, ".lua") && e.Call != "":
+		return e.Call + ": " + commandWithArguments(e.Command) // only its sender tells what it does
 	case e.Command.Name != "":
 		return commandWithArguments(e.Command)
 	}

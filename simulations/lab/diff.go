@@ -76,12 +76,12 @@ func (l *Lab) printAllChanges(before, folder string) error {
 
 // printChange prints the changes of a file, or a new function ("lock.go:wait").
 func (l *Lab) printChange(before, folder, place string) error {
-	if file, _, isFunction := strings.Cut(place, ":"); isFunction {
+	if strings.Contains(place, ":") {
 		code, err := excerpt.Source(filepath.Join(l.Root, folder), place)
 		if err != nil {
 			return err
 		}
-		return l.print(markdown.Diff("+++ " + filepath.Join(folder, file) + "\n" + strings.Join(excerpt.Diff(nil, code), "")))
+		return l.print(markdown.Diff("+++ " + filepath.Join(folder, place) + "\n" + strings.Join(excerpt.Diff(nil, code), "")))
 	}
 	diff, err := excerpt.DiffFiles(l.Root, filepath.Join(before, place), filepath.Join(folder, place))
 	if err != nil || !changesCode(diff) {

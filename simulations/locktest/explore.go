@@ -45,6 +45,9 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 		t.Log(say(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
 	default:
 		t.Log(say(passes, runs, result.Processes, s.Bounds))
+		if s.Expiries > 0 && !result.Expired {
+			t.Log(say(noExpiry))
+		}
 		if result.Ambiguous {
 			t.Log(say(equalSteps))
 		}
@@ -67,8 +70,9 @@ const (
 	needsSteps       = "not every run was tried: %s runs have used the work limit of %s steps; raise locktest.MaxSteps, or lower Preemptions, Expiries or Faults"
 	passes           = "all %s runs pass: %d processes, %s"
 	replayPasses     = "only the run %s was tried, and it passes:"
-	randomSelect     = "after an expiry or a fault, the code chose at random, probably in a select; not every outcome of that was tried"
+	randomSelect     = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
 	equalSteps       = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
+	noExpiry         = "no expiry was tried, because no key had a TTL before a step"
 	runFails         = "a run fails:"
 	failsSometimes   = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
 	repeatRun        = "Repeat this run:"

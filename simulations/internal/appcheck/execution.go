@@ -1,7 +1,6 @@
 package appcheck
 
 import (
-	"hash/maphash"
 	"slices"
 	"strings"
 	"sync"
@@ -63,6 +62,7 @@ type execution struct {
 	slept       time.Duration // the time that has passed without expiries
 
 	fingerprint     fingerprint
+	wakeUps         []wakeUp
 	transitions     []search.Transition[fingerprint] // after the planned steps
 	diverged        bool                             // the planned steps did not lead to the expected state
 	redundant       bool                             // the last step has turned out to be impossible
@@ -119,6 +119,7 @@ const maxStepsAtOnce = 2000
 
 func (x *execution) take(step string) {
 	x.taken = append(x.taken, step)
+	x.fingerprint = mix(x.fingerprint, step)
 	if x.stepsAtOnce++; x.stepsAtOnce > maxStepsAtOnce {
 		x.refuse(busyLoop)
 	}
@@ -157,29 +158,5 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 	p.Take(nth, fault)
 	if p.Paused() {
 		x.last = nil
-	}
-}
-
-// fingerprint is equal in two runs whose processes have executed the same lines at the same times. Values do not
-// count, because tokens are random. It only checks that a run repeats, and never merges states.
-type fingerprint uint64
-
-var seed = maphash.MakeSeed()
-
-func mix[T comparable](f fingerprint, value T) fingerprint {
-	return f*31 + fingerprint(maphash.Comparable(seed, value))
-}
-
-func (x *execution) updateFingerprint() {
-	x.fingerprint = mix(mix(x.fingerprint, x.runtime.Now()), x.recorder.lines)
-	for _, p := range x.processes {
-		x.fingerprint = mix(x.fingerprint, p.InCall())
-		steps := p.SchedulableSteps()
-		for i, step := range steps {
-			x.fingerprint = mix(x.fingerprint, step.Point)
-			if i > 0 && step.Since == steps[i-1].Since && step.SortKey == steps[i-1].SortKey {
-				x.ambiguous = true
-			}
-		}
 	}
 }

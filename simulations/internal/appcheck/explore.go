@@ -6,10 +6,10 @@
 package appcheck
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
@@ -29,12 +29,14 @@ type Result struct {
 	Processes int
 	Runs      int
 	Stopped   bool // Bounds.MaxSteps was reached before every run was tried, and none has failed
+	Expired   bool // a run had an expiry
 	Ambiguous bool // goroutines of one process had steps that look the same, so one of their orders may be missing
-	Random    bool // some runs had several outcomes after an expiry or a fault, and only one was explored
+	Random    bool // some runs had several outcomes, of which some may be missing
 }
 
 const (
 	maxTries        = 100    // of a path with several outcomes
+	maxSearches     = 8      // of a program with such paths
 	repeatedRuns    = 8      // runs with a sleep that are executed twice, to find random delays
 	maxLeakingRuns  = 2000   // each keeps its Redis in memory
 	simplifyingWork = 30_000 // steps in which a simpler failure is searched after the first one
@@ -50,6 +52,7 @@ type exploration struct {
 	simplest *execution // of those that have failed
 	steps    int
 	repeated int
+	wakeUps  map[fingerprint]time.Duration
 	leaking  int
 }
 
@@ -61,6 +64,9 @@ func Explore(t *testing.T, program Program, bounds Bounds) (Result, error) {
 	}
 	e := &exploration{t: t, program: program, bounds: bounds}
 	err := e.search()
+	for n := 1; n < maxSearches && err == nil && e.simplest == nil && e.result.Random && e.steps < bounds.MaxSteps/maxSearches; n++ {
+		err = e.search() // another search may see another outcome
+	}
 	if e.simplest != nil {
 		return e.describeFailure(err == nil), nil
 	}
@@ -80,6 +86,7 @@ func (e *exploration) search() error {
 			return err
 		}
 		e.result.Runs++
+		e.result.Expired = e.result.Expired || x.expiries > 0
 		e.result.Ambiguous = e.result.Ambiguous || x.ambiguous
 		e.result.Processes = len(x.processes)
 		if x.failure != "" && (x.diverged || x.schedule() == "" || x.failedOuterTest) { // the search cannot go on
@@ -96,43 +103,6 @@ func (e *exploration) search() error {
 		}
 	}
 	return nil
-}
-
-// executeItem runs a path of the frontier to its end. After an expiry or a fault, a select often has several ready
-// cases, of which Go takes any. Such a path is repeated until it leads to the same state as before.
-func (e *exploration) executeItem(item search.Item[fingerprint]) (*execution, error) {
-	p := plan{steps: schedule.Split(item.Schedule()), watchNetwork: e.result.Runs == 0}
-	if item.From != nil {
-		p.beforeLast = &item.From.State
-	}
-	for range maxTries {
-		x, err := e.execute(p)
-		if err != nil || !x.diverged || x.failure != "" {
-			return x, err
-		}
-		if !disturbed(item.Prefix()) {
-			break
-		}
-		e.result.Random = true
-	}
-	return nil, errors.New(notRepeatable)
-}
-
-// disturbed reports whether a schedule has an expiry or a fault.
-func disturbed(steps string) bool { return strings.ToUpper(steps) != steps }
-
-// checkRepeats executes some runs again. The search itself only notices a difference before a branch.
-func (e *exploration) checkRepeats(x *execution) error {
-	first := e.result.Runs == 1
-	if !first && (x.slept == 0 || e.repeated >= repeatedRuns || disturbed(x.schedule())) {
-		return nil
-	}
-	e.repeated++
-	again, err := e.execute(plan{steps: x.taken, watchNetwork: first})
-	if err == nil && (again.fingerprint != x.fingerprint || again.failure != "") {
-		return errors.New(notRepeatable)
-	}
-	return err
 }
 
 // describeFailure returns the simplest failure. If the program can run again, it repeats the run, to add source lines

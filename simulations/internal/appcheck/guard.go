@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/internal/stall"
 	"redislocklab/simulations/stacktrace"
 	"redislocklab/simulations/translate"
@@ -151,3 +152,24 @@ func stallError(s *stall.Stall) error {
 	}
 	return nil
 }
+
+// hookGuard finds commands that bypass the hook of a process, and would be no steps. A copy of a client from WithTimeout
+// loses the hooks, but keeps this redis.Limiter.
+type hookGuard struct {
+	x *execution
+	p *sim.Process
+}
+
+func (g hookGuard) Allow() error {
+	if g.x.phase.Load() != running || g.p.Exposed() {
+		return nil
+	}
+	var callers [64]uintptr
+	stack := stacktrace.Callers(callers[:runtime.Callers(2, callers[:])])
+	if !slices.ContainsFunc(stack, func(f stacktrace.Frame) bool { return strings.Contains(f.File, "/clienthook/") }) {
+		g.x.refuse(copiedClient, sourceLine(stack))
+	}
+	return nil
+}
+
+func (hookGuard) ReportResult(error) {}

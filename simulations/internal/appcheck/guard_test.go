@@ -61,6 +61,15 @@ func TestRefusals(t *testing.T) {
 		"the client of the setup": {func(run *Run) {
 			processes(func(ctx context.Context, _ *redis.Client) { run.Redis().Incr(ctx, "n") })(run)
 		}, `run.Redis at guard_test.go:\d+`},
+		"one of a few delays": {processes(idle, func(ctx context.Context, _ *redis.Client) {
+			for range 10 {
+				time.Sleep(time.Duration(1+rand.N(3)) * time.Second)
+				Step(ctx, "retry")
+			}
+		}), "random delays"},
+		"a copy of the client": {processes(func(ctx context.Context, client *redis.Client) {
+			client.WithTimeout(time.Second).Incr(ctx, "n")
+		}), `guard_test.go:\d+ is no step`},
 		"an unknown command": {processes(func(ctx context.Context, client *redis.Client) { client.Wait(ctx, 1, 0) }), "does not support WAIT"},
 		"no Wait":            {func(run *Run) { run.Process(idle) }, "run.Wait once"},
 		"a second Wait":      {func(run *Run) { processes(idle)(run); run.Wait() }, "run.Wait once"},
@@ -102,7 +111,7 @@ func TestSelectAfterAnExpiry(t *testing.T) {
 		}()
 		Step(ctx, "work")
 	}
-	result := explore(t, processes(watched, watched), DefaultBounds())
+	result := explore(t, processes(watched, watched), within(1, 0))
 	require.Empty(t, result.Failure)
 	require.True(t, result.Random)
 }

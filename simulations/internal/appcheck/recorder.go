@@ -112,6 +112,9 @@ func (r *recorder) withSources() trace.Trace {
 		default:
 			e.Source = sourceLine(stacktrace.Callers(e.Callers[:]))
 		}
+		if e.Callers != nil && e.Kind != trace.Stepped {
+			e.Call = sender(stacktrace.Callers(e.Callers[:]))
+		}
 		e.Callers = nil
 	}
 	return r.trace

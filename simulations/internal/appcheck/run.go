@@ -40,6 +40,7 @@ func (r *Run) Process(main func(ctx context.Context, client *redis.Client)) {
 	if err != nil {
 		x.refuse("%w", err)
 	}
+	p.Clients[0].(*redis.Client).Options().Limiter = hookGuard{x, p}
 	x.processes = append(x.processes, &process{Process: p, x: x, main: main, polls: map[string]poll{}})
 }
 

@@ -84,6 +84,21 @@ func isMethod(f stacktrace.Frame) bool {
 	return len(parts) == 3 && !strings.HasPrefix(parts[2], "func")
 }
 
+// sender returns the name of the function that has sent a command, such as "Release"; "" if it has none.
+func sender(stack []stacktrace.Frame) string {
+	for _, f := range stack {
+		name := f.Function[strings.LastIndex(f.Function, ".")+1:]
+		switch {
+		case isPlumbing(f) || strings.HasPrefix(name, "Eval"): // a wrapper of the client
+		case strings.Contains(f.Function, ".func"):
+			return ""
+		default:
+			return name
+		}
+	}
+	return ""
+}
+
 // callOfLibrary is for a command that a library sends from its own goroutine. If the process is in a call of that
 // library, it returns the user's line with this call; otherwise "".
 func (p *process) callOfLibrary(command []stacktrace.Frame) string {

@@ -35,9 +35,12 @@ func (x *execution) sleepWhileIdle() {
 			}
 			return
 		}
+		x.updateFingerprint()
 		before := x.runtime.Now()
 		x.sleep(before + min(x.bounds.TimeLimit-x.slept, time.Hour))
 		x.slept += x.runtime.Now() - before
+		x.wakeUps = append(x.wakeUps, wakeUp{x.fingerprint, x.runtime.Now()})
+		x.cancelOutdated(before) // a retry that is due together with its deadline is never sent
 	}
 }
 

@@ -117,3 +117,20 @@ func TestFastPollEndsBeforeTheTimeLimit(t *testing.T) {
 	}), DefaultBounds())
 	require.Contains(t, result.Failure, "after 10000 steps")
 }
+
+func TestRetryTogetherWithItsDeadline(t *testing.T) {
+	wait := func(ctx context.Context, client *redis.Client) {
+		limited, cancel := context.WithTimeout(ctx, time.Second)
+		defer cancel()
+		for client.Get(limited, "ready").Err() == redis.Nil {
+			select {
+			case <-time.After(500 * time.Millisecond):
+			case <-limited.Done():
+			}
+		}
+		Step(ctx, "give up")
+	}
+	for range 5 {
+		require.False(t, explore(t, processes(wait, wait), DefaultBounds()).Random)
+	}
+}

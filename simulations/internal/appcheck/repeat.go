@@ -1,0 +1,105 @@
+package appcheck
+
+import (
+	"errors"
+	"hash/maphash"
+	"time"
+
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+)
+
+// A run must repeat, with one exception. After a sleep, an expiry or a fault, a select can have several ready cases,
+// of which Go takes any. That is tolerated, and reported as Result.Random.
+
+// executeItem runs a path of the frontier to its end. It repeats the run until it leads to the same state as before.
+func (e *exploration) executeItem(item search.Item[fingerprint]) (*execution, error) {
+	p := plan{steps: schedule.Split(item.Schedule()), watchNetwork: e.result.Runs == 0}
+	if item.From != nil {
+		p.beforeLast = &item.From.State
+	}
+	return e.executeUntil(p, func(x *execution) bool { return !x.diverged || x.failure != "" })
+}
+
+// checkRepeats executes some runs again. The search itself only notices a difference before a branch.
+func (e *exploration) checkRepeats(x *execution) error {
+	first := e.result.Runs == 1
+	if !first && (x.slept == 0 || e.repeated >= repeatedRuns || x.disturbed()) {
+		return nil
+	}
+	e.repeated++
+	again, err := e.executeUntil(plan{steps: x.taken, watchNetwork: first}, func(again *execution) bool {
+		return again.fingerprint == x.fingerprint || again.failure != ""
+	})
+	if err == nil && again.failure != "" {
+		return errors.New(notRepeatable)
+	}
+	return err
+}
+
+func (e *exploration) executeUntil(p plan, expected func(*execution) bool) (*execution, error) {
+	for range maxTries {
+		x, err := e.execute(p)
+		switch {
+		case err != nil:
+			return nil, err
+		case x.failure == "" && e.hasRandomDelay(x):
+			return nil, errors.New(notRepeatable)
+		case expected(x):
+			return x, nil
+		case x.slept == 0 && !x.disturbed():
+			return nil, errors.New(notRepeatable)
+		}
+		e.result.Random = true
+	}
+	return nil, errors.New(notRepeatable)
+}
+
+func (x *execution) disturbed() bool { return x.expiries+x.faults > 0 }
+
+// wakeUp is the end of a time in which all processes slept.
+type wakeUp struct {
+	before fingerprint
+	at     time.Duration
+}
+
+// hasRandomDelay reports whether another run has slept for a different time after the same steps.
+func (e *exploration) hasRandomDelay(x *execution) bool {
+	if x.expiries > 0 { // the choice of a select may show only later
+		return false
+	}
+	if e.wakeUps == nil {
+		e.wakeUps = map[fingerprint]time.Duration{}
+	}
+	for _, w := range x.wakeUps {
+		if at, known := e.wakeUps[w.before]; known && at != w.at {
+			return true
+		}
+		e.wakeUps[w.before] = w.at
+	}
+	return false
+}
+
+// fingerprint is equal in two runs whose processes have executed the same lines at the same times. Values do not
+// count, because tokens are random. It only checks that a run repeats, and never merges states.
+type fingerprint uint64
+
+var seed = maphash.MakeSeed()
+
+func mix[T comparable](f fingerprint, value T) fingerprint {
+	return f*31 + fingerprint(maphash.Comparable(seed, value))
+}
+
+func (x *execution) updateFingerprint() {
+	x.fingerprint = mix(mix(x.fingerprint, x.runtime.Now()), x.recorder.lines)
+	for _, p := range x.processes {
+		x.fingerprint = mix(x.fingerprint, p.InCall())
+		steps := p.SchedulableSteps()
+		for i, step := range steps {
+			x.fingerprint = mix(x.fingerprint, step.Point)
+			if i > 0 && step.Since == steps[i-1].Since && step.SortKey == steps[i-1].SortKey {
+				x.ambiguous = true
+			}
+		}
+	}
+}
