@@ -16,6 +16,7 @@ type execution struct {
 	options
 	bounds        Bounds
 	lock          preflight.Result
+	anyExpiries   bool       // the schedule may come from a game or an exploration with any limit on expiries
 	countsReplies bool       // see Counts of locks.Subject
 	view          world.View // after the last step
 
@@ -123,11 +124,26 @@ func (x *execution) multiplicity(step string) (n int) {
 // a promise breaks before the last step.
 func (x *execution) follow(steps string) bool {
 	for _, step := range schedule.Split(steps) {
-		if x.Broken() != nil || !slices.Contains(x.enabled(), step) {
+		if x.Broken() != nil || !x.admit(step) {
 			return false
 		}
 		x.step(step)
 	}
+	return true
+}
+
+// admit reports whether a schedule may continue with a step. A lower limit on expiries can enable a step: if no time
+// can pass, a paused process resumes at once. With anyExpiries, such a step sets the limit for the rest of the run.
+func (x *execution) admit(step string) bool {
+	if slices.Contains(x.enabled(), step) {
+		return true
+	}
+	limited := *x
+	limited.bounds.Expiries = x.expiriesUsed
+	if !x.anyExpiries || !slices.Contains(limited.enabled(), step) {
+		return false
+	}
+	x.bounds = limited.bounds
 	return true
 }
 

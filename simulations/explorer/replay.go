@@ -62,13 +62,19 @@ func NewReplayer(subject locks.Subject) *Replayer { return &Replayer{subject: su
 func (r *Replayer) report(t *testing.T, bounds Bounds, schedule string) (verdict.Report, error) {
 	t.Helper()
 	bounds.Expiries, bounds.Faults = len(schedule), len(schedule)
-	at, err := r.Position(t, bounds, schedule)
+	at, err := r.position(t, bounds, schedule, true)
 	return at.Report, err
 }
 
 // Position executes a schedule within the bounds, and returns where it ends. It returns an error if the schedule is
 // malformed, or if a step is not enabled.
 func (r *Replayer) Position(t *testing.T, bounds Bounds, schedule string) (at Position, err error) {
+	t.Helper()
+	return r.position(t, bounds, schedule, false)
+}
+
+// position is Position. With anyExpiries, it also accepts a schedule that needs a lower limit on expiries.
+func (r *Replayer) position(t *testing.T, bounds Bounds, schedule string, anyExpiries bool) (at Position, err error) {
 	t.Helper()
 	steps, retry := strings.CutSuffix(schedule, retrySuffix)
 	if err := checkSchedule(steps); err != nil {
@@ -86,7 +92,9 @@ func (r *Replayer) Position(t *testing.T, bounds Bounds, schedule string) (at Po
 	subject := lock.Adapt(r.subject)
 	for try := range maxRuns {
 		problem := embedded.Run(t, subject, bounds.Actors, bounds.Check, func(w *world.World) {
-			at, err = newExecution(w, lock, bounds).replay(steps)
+			x := newExecution(w, lock, bounds)
+			x.anyExpiries = anyExpiries
+			at, err = x.replay(steps)
 		})
 		if problem != nil {
 			at, err = Position{Report: verdict.OfProblem(problem)}, nil
