@@ -36,3 +36,12 @@ func TestSampleNeverHolds(t *testing.T) {
 	require.Greater(t, first.DetectionProbability(1, 0), first.DetectionProbability(2, 0))
 	require.Greater(t, first.DetectionProbability(2, 0), first.DetectionProbability(2, 1))
 }
+
+func TestSampleIgnoresOnlyTheGivenPromises(t *testing.T) {
+	sample := func(ignored judge.Invariant) verdict.Verdict {
+		bounds := Bounds{Ignore: []judge.Invariant{ignored}}
+		return Sample(t, simulations.Stages()[0], bounds, func(runs int) bool { return runs < 200 }).Verdict
+	}
+	require.Equal(t, verdict.Stopped, sample(judge.OwnerOnly))
+	require.Equal(t, verdict.Broken, sample(judge.NoOrphan))
+}

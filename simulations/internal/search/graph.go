@@ -139,7 +139,7 @@ func (g *Graph[S]) NextBatch(size int) (batch []Item[S]) {
 // Retry returns an item of a batch to the frontier.
 func (g *Graph[S]) Retry(item Item[S]) { heap.Push(&g.frontier, item) }
 
-// Record adds what the run of an item has seen. The first Transition[S] is the result of the item's last step. If the
+// Record adds what the run of an item has seen. The first transition is the result of the item's last step. If the
 // last one has a next step, the run has ended there, and violates says how.
 func (g *Graph[S]) Record(item Item[S], transitions []Transition[S], violates bool) {
 	from, step := item.From, item.step
