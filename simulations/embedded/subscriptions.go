@@ -47,7 +47,7 @@ var (
 
 // subscriptionIn returns the command that data begins with, if it changes subscriptions.
 func subscriptionIn(data []byte) (command []string) {
-	if !subscriptionStart.Match(data) {
+	if !bytes.Contains(data, []byte("subscribe")) || !subscriptionStart.Match(data) { // the first test is much faster
 		return nil
 	}
 	return argumentStart.Split(strings.TrimSuffix(string(data), "\r\n"), -1)[1:]

@@ -29,6 +29,9 @@ func (t tokens) hide(text string) string {
 
 // show replaces the placeholders in a text by the tokens.
 func (t tokens) show(text string) string {
+	if !strings.Contains(text, "\x00") { // most texts have no placeholder
+		return text
+	}
 	for n, token := range t {
 		text = strings.ReplaceAll(text, t.placeholder(n), token)
 	}

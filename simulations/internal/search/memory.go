@@ -8,7 +8,7 @@ import (
 // Runs produce much garbage, and at first a search keeps little. Then the garbage collector can run less often.
 const (
 	smallHeap  = 400 << 20 // bytes
-	manyStates = 250_000   // take more than that
+	manyStates = 150_000   // take half of that; with less room, the collector would run most of the time
 )
 
 // tuning has the settings of the process from before the first of the searches that are running.
