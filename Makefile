@@ -214,7 +214,7 @@ play: lab
 	{ status=$$?; [ $$status -gt 2 ] && [ -t 0 ] && [ -z "$$MOVES" ] || exit $$status; }
 
 replay: lab
-	@if [ -n "$(THEIRS)" ]; then $(LAB) replay-lock "$(THEIRS)" "$$SCHEDULE$$RACE" "$$PROMISES"; \
+	@if [ -n "$(THEIRS)" ]; then $(LAB) replay-lock "$(THEIRS)" "$$SCHEDULE$$RACE" "$$PROMISES" "$$ACTORS"; \
 	else $(LAB) replay "$$STAGE" "$$SCHEDULE" "$$ACTORS" "$$PROMISES"; fi
 
 report: lab

@@ -28,7 +28,7 @@ func TestCopiedCommandsKeepTheirValues(t *testing.T) {
 		run.Dir = "../.."
 		output, err := run.CombinedOutput()
 		require.NoError(t, err, "%s\n%s", command, output)
-		require.Equal(t, "[replay-lock]["+folder+"][AAAtBA][owner-only,no-orphan,bounded-wait,exclusion,told]", string(output), command)
+		require.Equal(t, "[replay-lock]["+folder+"][AAAtBA][owner-only,no-orphan,bounded-wait,exclusion,told][]", string(output), command)
 	}
 }
 

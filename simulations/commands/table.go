@@ -120,7 +120,7 @@ var table = []Command{
 			{Args: []string{"../my-project/lock", "", "", "", "", "", "all"}, Note: "also list the conventions that it breaks"},
 		},
 	}, {
-		Group: "Your lock", Name: "replay-lock", Target: "replay", Args: []Arg{theirs, run, "PROMISES"}, Required: 2, Endless: true,
+		Group: "Your lock", Name: "replay-lock", Target: "replay", Args: []Arg{theirs, run, "PROMISES", "ACTORS"}, Required: 2, Endless: true,
 		Source:   AnySource,
 		Busy:     "building the lock",
 		Examples: []Example{{Args: []string{"../my-project/lock", "AAAtBA"}, Note: "repeat one run of your own lock"}},

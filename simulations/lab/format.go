@@ -80,11 +80,16 @@ func lastEvent(tr trace.Trace) string {
 // replayCommand returns the make command that repeats a run. It sets ACTORS if the schedule does not name
 // all processes. promises is the value of PROMISES; "": those of the lock.
 func replayCommand(subject locks.Subject, b explorer.Bounds, schedule, promises string) string {
-	actors := ""
-	if b.Actors != explorer.ActorsIn(schedule) {
-		actors = strconv.Itoa(b.Actors)
+	return commands.Make("replay", commands.Stage(subject.Name), schedule, actorsArgument(b, schedule), promises)
+}
+
+// actorsArgument returns the value of ACTORS for a replay; "" if the schedule implies it. A process that takes no step
+// matters, too: while it could start, time does not pass by itself.
+func actorsArgument(b explorer.Bounds, schedule string) string {
+	if b.Actors == 0 || b.Actors == explorer.ActorsIn(schedule) {
+		return ""
 	}
-	return commands.Make("replay", commands.Stage(subject.Name), schedule, actors, promises)
+	return strconv.Itoa(b.Actors)
 }
 
 func plural(n int, what string) string {

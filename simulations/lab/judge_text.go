@@ -223,5 +223,9 @@ func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Fin
 			promises = commands.List(f.Checked)
 		}
 	}
-	return commands.Make("replay-lock", c.Argument, f.Replay(), promises)
+	actors := ""
+	if f.Bounds != nil {
+		actors = actorsArgument(*f.Bounds, f.Replay())
+	}
+	return commands.Make("replay-lock", c.Argument, f.Replay(), promises, actors)
 }

@@ -90,10 +90,10 @@ func (l *Lab) moves(given string) io.Reader {
 }
 
 // replayAndPicture says how to repeat a run of the game, and how to see it as a picture. promises is nil for those
-// of the lock; the pictures show only runs that break one of them.
+// of the lock; the pictures show only runs that break one of them, with as many processes as the schedule implies.
 func replayAndPicture(s locks.Subject, bounds explorer.Bounds, schedule string, promises []judge.Invariant) string {
 	text := commands.Fold(markdown.Width, "Again:    ", replayCommand(s, bounds, schedule, commands.List(promises))) + "\n"
-	if promises != nil {
+	if promises != nil || actorsArgument(bounds, schedule) != "" {
 		return text
 	}
 	return text + fmt.Sprintf("%s\n          report/index.html#schedule=%s&lock=%s\n",

@@ -39,10 +39,11 @@ func (l *Lab) replay(args []string) error {
 	return l.printRun(schedule, subject.Name, result, run.String())
 }
 
-// replayLock repeats a run of the lock in a folder: args are the folder, a schedule or a race, and the promises.
+// replayLock repeats a run of the lock in a folder: args are the folder, a schedule or a race, the promises, and the
+// number of processes.
 func (l *Lab) replayLock(args []string) error {
-	folder, run, promises := args[0], args[1], args[2]
-	lock, err := parseLock(folder, "", "", "", promises)
+	folder, run, promises, actors := args[0], args[1], args[2], args[3]
+	lock, err := parseLock(folder, actors, "", "", promises)
 	if err != nil {
 		return err
 	}
@@ -51,7 +52,9 @@ func (l *Lab) replayLock(args []string) error {
 	} else if lock.Schedule = run; run == "" {
 		return errors.New("SCHEDULE or RACE is missing: " + commands.MakeExample("replay-lock"))
 	}
-	lock.Bounds.Actors = 0 // as many as the schedule names
+	if actors == "" {
+		lock.Bounds.Actors = 0 // as many as the schedule names
+	}
 	judged, err := l.runLock(lock)
 	if err != nil {
 		return err

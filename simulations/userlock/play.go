@@ -6,9 +6,11 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strconv"
 	"time"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/foreign/standin"
 	"redislocklab/simulations/game"
 	"redislocklab/simulations/judge"
@@ -68,7 +70,11 @@ func (s *session) playGame() game.End {
 		T: s.t, Levels: []locks.Subject{s.subject}, Bounds: s.Bounds,
 		In: os.Stdin, Out: os.Stdout, Terminal: s.Play == "terminal",
 		DescribeReplay: func(_ locks.Subject, schedule string, promises []judge.Invariant) string {
-			return commands.Fold(80, "Again:    ", commands.Make("replay-lock", s.argument(), schedule, commands.List(promises))) + "\n"
+			actors := ""
+			if n := s.Bounds.Actors; n != 0 && n != explorer.ActorsIn(schedule) {
+				actors = strconv.Itoa(n)
+			}
+			return commands.Fold(80, "Again:    ", commands.Make("replay-lock", s.argument(), schedule, commands.List(promises), actors)) + "\n"
 		},
 	}
 	return g.Play()

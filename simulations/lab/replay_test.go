@@ -1,0 +1,53 @@
+package lab
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// requireReplays runs a command that breaks a lock, and then each replay command that it has printed.
+func requireReplays(t *testing.T, lab testLab, want error, command string) (output string) {
+	t.Helper()
+	lab.out.Reset()
+	require.ErrorIs(t, lab.Run(strings.Fields(command), false), want, command)
+	output = lab.out.String()
+	replays := strings.Split(strings.ReplaceAll(output, "\\\n", ""), "make replay ")[1:]
+	require.NotEmpty(t, replays, output)
+	for _, rest := range replays {
+		args, _, _ := strings.Cut(rest, "\n")
+		require.Contains(t, lab.run(nil, strings.Fields("replay "+args)...), ": BROKEN", "%s: %s", command, args)
+	}
+	return output
+}
+
+func TestSchedulesOfExplorationsReplay(t *testing.T) {
+	for _, stage := range []string{"1", "2"} {
+		for _, bounds := range []string{"", "ACTORS=3 FAULTS=1", "FAULTS=2"} {
+			for _, sample := range []string{"", " SAMPLE=1m"} {
+				requireReplays(t, newLab(t), exitStatus(1), "explore "+stage+" "+bounds+sample)
+			}
+		}
+	}
+}
+
+func TestSchedulesOfGamesReplay(t *testing.T) {
+	requireReplays(t, newLab(t), nil, "play 2 AAAtBsA")
+	requireReplays(t, newLab(t), nil, "play 1 AstBkAAA FAULTS=2")
+	won := requireReplays(t, newLab(t), nil, "play 2 AAAtBA ACTORS=3")
+	require.NotContains(t, won, "make report", "its picture would have two processes")
+}
+
+func TestSchedulesOfALockInAFolderReplay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	requireReplays(t, newLab(t), nil, "play LOCK=simulations/articles/exercise_self_compare MOVES=AAtBkAsAAA FAULTS=2")
+
+	lab := labWithBuiltStages(t)
+	requireReplays(t, lab, nil, "play LOCK=stage3_lua MOVES=At ACTORS=1 PROMISES=told")
+	require.Contains(t, requireReplays(t, lab, nil, "play LOCK=stage2_owner_token MOVES=AAAtBA ACTORS=3"), "ACTORS=3")
+	require.Contains(t, requireReplays(t, lab, exitStatus(1), "judge LOCK=stage2_owner_token ACTORS=3 FAULTS=0"), "SCHEDULE=AAAtBA ACTORS=3")
+	require.Error(t, lab.Run([]string{"replay", "LOCK=stage3_lua", "SCHEDULE=AB", "ACTORS=1"}, false), "there is no B")
+}
