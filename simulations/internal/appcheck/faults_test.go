@@ -109,3 +109,11 @@ func TestPauseDelaysTheReply(t *testing.T) {
 	require.Empty(t, explore(t, program, within(1, 0)).Failure)
 	require.Equal(t, "AstA", explore(t, program, within(1, Pause)).Schedule)
 }
+
+func TestTimelineOfAFaultHasNoRandomToken(t *testing.T) {
+	for _, steps := range []string{"Ak", "Aq", "Ar", "As"} {
+		result, err := Replay(t, lastTicket(1, withStage3(sell)), DefaultBounds(), steps)
+		require.NoError(t, err)
+		require.Contains(t, timeline(result), "SET lock:{ticket} A's NX", steps)
+	}
+}

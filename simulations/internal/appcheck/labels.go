@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/token"
+	"redislocklab/simulations/trace"
 )
 
 // labels maps each random word to the process that has sent it first: "A's". Other values are shown as they are.
@@ -21,11 +22,28 @@ func (l labels) Register(p *sim.Process, cmd redis.Cmder) {
 		args = args[1:] // without the script
 	}
 	for _, arg := range args {
-		for word := range strings.FieldsFuncSeq(sim.ArgText(arg), separatesWords) {
-			if l[word] == "" && looksRandom(word) {
-				l[word] = p.Name + "'s"
-			}
+		l.register(p, sim.ArgText(arg))
+	}
+}
+
+func (l labels) register(p *sim.Process, value string) {
+	for word := range strings.FieldsFuncSeq(value, separatesWords) {
+		if l[word] == "" && looksRandom(word) {
+			l[word] = p.Name + "'s"
 		}
+	}
+}
+
+// labelLost labels the arguments of a command that has not reached Redis, and was therefore not registered.
+func (l labels) labelLost(p *sim.Process, c trace.Command) {
+	for i, arg := range c.Args {
+		if isScript := i == 0 && strings.HasPrefix(c.Name, "eval"); !isScript {
+			l.register(p, arg)
+			c.Args[i] = l.Argument(arg)
+		}
+	}
+	for _, inner := range c.Transaction {
+		l.labelLost(p, inner)
 	}
 }
 

@@ -34,6 +34,9 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 	if p != nil {
 		e.Actor = p.Name
 	}
+	if e.Kind == trace.Lost {
+		r.labels.labelLost(p, e.Command)
+	}
 	if e.Callers != nil {
 		r.lines = mix(r.lines, *e.Callers)
 		if r.x.detailed && e.Kind != trace.Sent && len(r.trace) < maxDetailed {
