@@ -15,6 +15,9 @@ var _ = translate.Add(translate.Table{
 	"output and documents":    "输出和文档",
 	"utilities":               "工具",
 
+	"is a ticket shop that shows what a lock is for, and what it cannot do":            "售票的例子：锁有什么用，又有什么做不到",
+	"runs handlers of the ticket shop on a model of its database, and checks the data": "在数据库模型上运行售票的 handler，并检查数据",
+
 	"finds the cheapest schedule that ends in a violation":                   "寻找代价最小的出错调度序列",
 	"finds a synctest bubble that makes no progress":                         "发现卡住的 synctest bubble",
 	`defines the notation for the order of steps in a run, such as "AAAtBA"`: "定义调度序列的写法，例如 AAAtBA",

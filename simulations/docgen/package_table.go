@@ -12,7 +12,7 @@ import (
 var roles = []struct{ name, packages string }{
 	{"engine", "internal/search internal/sim internal/schedule trace"},
 	{"check of a lock", "world judge explorer simulations locks preflight contract verdict"},
-	{"check of an application", "internal/appcheck"},
+	{"check of an application", "internal/appcheck shop internal/shopcheck"},
 	{"code of users", "locktest userlock foreign foreign/standin external"},
 	{"servers and clock", "embedded realredis clienthook bubble bubble/sync internal/stall"},
 	{"more locks", "articles beyond beyond/fenced beyond/native beyond/quorum toy"},

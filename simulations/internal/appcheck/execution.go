@@ -148,6 +148,12 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 		p.countPoll(p.SchedulableSteps()[nth])
 	}
 	p.Take(nth, fault)
+	if p.Dead() {
+		for _, f := range p.onCrash {
+			f()
+		}
+		x.runtime.RunUntilBlocked()
+	}
 	if p.Paused() {
 		x.last = nil
 	}

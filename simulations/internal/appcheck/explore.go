@@ -8,6 +8,7 @@ package appcheck
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,6 +26,8 @@ type Result struct {
 	Failure  string      // the message of the simplest run that fails; "": none does
 	Trace    trace.Trace // of that run, or of the replay
 	Schedule string      // repeats it
+
+	Example string // the schedule of an eventful run that passes
 
 	Processes int
 	Runs      int
@@ -47,6 +50,7 @@ type exploration struct {
 	result  Result
 
 	simplest *execution // of those that have failed
+	example  []int      // the rank of Result.Example
 	steps    int
 	repeated int
 	leaking  int
@@ -86,6 +90,7 @@ func (e *exploration) search() error {
 		}
 		graph.Record(batch[0], x.transitions, x.failure != "")
 		if x.failure == "" {
+			e.offerExample(x)
 			if err := e.checkRepeats(x); err != nil {
 				return err
 			}
@@ -114,6 +119,14 @@ func (e *exploration) executeItem(item search.Item[fingerprint]) (*execution, er
 		e.result.Random = true
 	}
 	return nil, errors.New(notRepeatable)
+}
+
+// offerExample keeps the first run with the most expiries and faults, a preemption, and the most steps.
+func (e *exploration) offerExample(x *execution) {
+	rank := []int{x.expiries + x.faults, min(x.preemptions, 1), len(x.taken)}
+	if !x.redundant && slices.Compare(rank, e.example) > 0 {
+		e.example, e.result.Example = rank, x.schedule()
+	}
 }
 
 // disturbed reports whether a schedule has an expiry or a fault.

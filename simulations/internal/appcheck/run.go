@@ -24,6 +24,7 @@ type process struct {
 	x         *execution
 	main      func(context.Context, *redis.Client)
 	goroutine atomic.Value // the number of the goroutine that runs main
+	onCrash   []func()
 	polls     map[string]poll
 }
 

@@ -22,13 +22,15 @@ var mainModule = sync.OnceValue(func() string {
 	return "command-line-arguments"
 })
 
-// isUser reports whether a frame is in a test, or in the module under test. The locks of the lab count as libraries.
+// isUser reports whether a frame is in a test, in the module under test, or in the shop. The locks of the lab count
+// as libraries.
 func isUser(f stacktrace.Frame) bool {
-	if strings.HasSuffix(f.File, "_test.go") {
+	if strings.HasSuffix(f.File, "_test.go") || strings.Contains(f.File, "/simulations/shop/") {
 		return true
 	}
 	module := mainModule()
-	return module != labModule && (strings.HasPrefix(f.Function, module+"/") || strings.HasPrefix(f.Function, module+"."))
+	within := func(separator string) bool { return strings.HasPrefix(f.Function, module+separator) }
+	return module != labModule && (within("/") || within(".") || within("_test.")) // an inlined closure is named after its caller
 }
 
 // isPlumbing reports whether a frame only carries a command or a wait.

@@ -42,6 +42,16 @@ func StepResult(ctx context.Context, result string) {
 	}
 }
 
+// OnCrash calls f if the calling process crashes. A fake uses it for what its real server does when a connection
+// breaks, such as a rollback. f must not take a step.
+func OnCrash(ctx context.Context, f func()) {
+	if p := processOf(ctx); p != nil {
+		p.x.mu.Lock()
+		defer p.x.mu.Unlock()
+		p.onCrash = append(p.onCrash, f)
+	}
+}
+
 // processOf returns the process that calls it, or nil. Code that drops its context, as in a deferred rollback with
 // context.Background(), must not lose its steps. So the goroutine identifies the process then.
 func processOf(ctx context.Context) *process {

@@ -1,0 +1,131 @@
+// Package shopcheck runs handlers of the ticket shop on a model of its database, and checks the data. Start with
+// check.go. damage.go says what right data is, database.go and queries.go are the model, and table.go lists the
+// handlers and situations of the README.
+package shopcheck
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/shop"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/translate"
+)
+
+// Buy handles one order, and returns nil if it has sold a ticket.
+type Buy func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error
+
+// Handler is one way to sell tickets.
+type Handler struct {
+	Name         string                // as a user types it: "stage3"
+	Title        string                // "stage 3"
+	Source       string                // its function, from the root of the repository: "simulations/shop/shop.go:Sell"
+	New          func(process int) Buy // is called once for each process of a run, from 0
+	StockInRedis bool                  // at shop.StockKey
+}
+
+// Request is an order that a process of its own handles.
+type Request struct {
+	shop.Order
+	Arrives time.Duration // after the start of the run
+	Works   time.Duration // before its first write to the database
+}
+
+// Situation says who buys, what can go wrong, and what the data must look like afterwards.
+type Situation struct {
+	Name, Title string
+	Stock       int
+	Requests    []Request
+	UniqueKey   bool // the database rejects a second ticket of a buyer
+	MinSales    int  // so many requests must succeed
+	Bounds      appcheck.Bounds
+}
+
+// Explore runs a handler with every schedule of a situation. If no run fails, the result has the trace and the schedule
+// of one that passes. The error says why there is no verdict.
+func Explore(t *testing.T, h Handler, s Situation) (appcheck.Result, error) {
+	result, err := appcheck.Explore(t, s.program(h), s.Bounds)
+	shortenScripts(result.Trace)
+	switch {
+	case err != nil || result.Failure != "":
+		return result, err
+	case result.Stopped:
+		return result, errors.New(tooManyRuns)
+	case result.Random: // the example may not repeat
+		return result, nil
+	}
+	example, err := Replay(t, h, s, result.Example)
+	result.Trace, result.Schedule = example.Trace, example.Schedule
+	return result, err
+}
+
+const tooManyRuns = "the handler has too many interleavings to try them all"
+
+// Replay runs a handler with one schedule.
+func Replay(t *testing.T, h Handler, s Situation, schedule string) (appcheck.Result, error) {
+	result, err := appcheck.Replay(t, s.program(h), s.Bounds, schedule)
+	shortenScripts(result.Trace)
+	return result, err
+}
+
+// shortenScripts keeps only the first key of each script, because the shop is not about the inside of a lock.
+func shortenScripts(tr trace.Trace) {
+	const kept = 3 // the script, the number of keys, and the first key
+	for i := range tr {
+		if c := &tr[i].Command; strings.HasPrefix(c.Name, "eval") {
+			c.Args = c.Args[:min(kept, len(c.Args))]
+		}
+	}
+}
+
+func (s Situation) program(h Handler) appcheck.Program {
+	return func(run *appcheck.Run) {
+		db := &database{row: stockRow{stock: s.Stock}, uniqueKey: s.UniqueKey, locks: map[string]*transaction{}}
+		if h.StockInRedis {
+			run.Redis().Set(context.Background(), shop.StockKey, s.Stock, 0)
+		}
+		confirmed := make([]bool, len(s.Requests))
+		for i, request := range s.Requests {
+			buy := h.New(i)
+			run.Process(func(ctx context.Context, client *redis.Client) {
+				time.Sleep(request.Arrives)
+				confirmed[i] = buy(ctx, client, session{db: db, delay: &request.Works}, request.Order) == nil
+			})
+		}
+		run.Wait()
+
+		outcome := Outcome{Stock: db.row.stock, Tickets: db.tickets, Confirmed: confirmed}
+		if h.StockInRedis {
+			outcome.Stock, _ = run.Redis().Get(context.Background(), shop.StockKey).Int() // no key: no stock
+		}
+		if damage := s.Damage(outcome); damage != "" {
+			run.Fail(damage)
+		}
+	}
+}
+
+// columns is the width of a timeline: a terminal, without the indent of a code block.
+const columns = 76
+
+// Timeline draws a run, and ends with its damage if there is any.
+func Timeline(r appcheck.Result) string {
+	text := drawing.Rows(r.Trace, columns)
+	if r.Failure != "" {
+		text += "\n"
+	}
+	for line := range strings.Lines(r.Failure) {
+		text += drawing.Fill(columns, line)
+	}
+	return text
+}
+
+// say formats a text in the language of the output.
+func say(format string, args ...any) string { return translate.Text(fmt.Sprintf(format, args...)) }

@@ -1,0 +1,160 @@
+package shopcheck
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/shop"
+)
+
+// database is the model of the shop's database: the committed data, and the row locks.
+type database struct {
+	mu        sync.Mutex // not held during a step
+	row       stockRow
+	tickets   []string // their buyers
+	uniqueKey bool
+	locks     map[string]*transaction // by row
+}
+
+type stockRow struct {
+	stock          int
+	version, token int64
+}
+
+// transaction has the writes that other processes cannot see yet.
+type transaction struct {
+	row     *stockRow // nil: not changed
+	tickets []string
+	ended   chan struct{}
+}
+
+func newTransaction() *transaction { return &transaction{ended: make(chan struct{})} }
+
+func (tx *transaction) hasEnded() bool {
+	select {
+	case <-tx.ended:
+		return true
+	default:
+		return false
+	}
+}
+
+var errEnded = errors.New("the transaction has ended")
+
+// end commits or rolls back, unless the transaction has ended, and describes the data. The caller holds the mutex.
+func (d *database) end(tx *transaction, commit bool) string {
+	if tx.hasEnded() {
+		return ""
+	}
+	if commit {
+		if tx.row != nil {
+			d.row = *tx.row
+		}
+		d.tickets = append(d.tickets, tx.tickets...)
+	}
+	maps.DeleteFunc(d.locks, func(_ string, owner *transaction) bool { return owner == tx })
+	close(tx.ended)
+	return say("stock %d, sold %d", d.row.stock, len(d.tickets))
+}
+
+// session is the shop.GuardedDB of one process, or one of its transactions.
+type session struct {
+	db    *database
+	tx    *transaction   // nil: each statement is a transaction
+	delay *time.Duration // of the next write of the process
+}
+
+func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) error) error {
+	s.tx = newTransaction()
+	end := func(commit bool) string {
+		s.db.mu.Lock()
+		defer s.db.mu.Unlock()
+		return s.db.end(s.tx, commit)
+	}
+	appcheck.OnCrash(ctx, func() { end(false) })
+	defer end(false)
+	err := work(struct{ shop.GuardedTx }{s})
+	if err == nil {
+		err = ctx.Err()
+	}
+	switch {
+	case s.tx.row == nil && s.tx.tickets == nil: // no other process can notice its end
+	case err != nil:
+		appcheck.Step(ctx, say("roll back"))
+	default:
+		appcheck.Step(ctx, say("commit"))
+		appcheck.StepResult(ctx, end(true))
+	}
+	return err
+}
+
+// statement is one read or write.
+type statement struct {
+	description string
+	row         string                  // that it locks; "": none
+	condition   func(*transaction) bool // nil: none
+	apply       func(*transaction) (result any)
+}
+
+// execute takes one step, and another one after each wait for a row. It reports whether the condition was met. Like a
+// real client, it checks the context before it sends the statement, and can be paused after that.
+func (s session) execute(ctx context.Context, st statement) (ok bool, err error) {
+	if s.tx != nil && s.tx.hasEnded() {
+		return false, errEnded
+	}
+	for ctx.Err() == nil {
+		appcheck.Step(ctx, st.description)
+		result, ok, blocker := s.try(st)
+		if result != nil {
+			appcheck.StepResult(ctx, fmt.Sprint(result))
+		}
+		if blocker == nil {
+			return ok, nil
+		}
+		select {
+		case <-blocker.ended:
+		case <-ctx.Done():
+		}
+	}
+	return false, ctx.Err()
+}
+
+// try executes a statement, or returns the transaction that has locked its row. As in PostgreSQL, a statement does not
+// wait if its condition is false already, and checks it again after a wait.
+func (s session) try(st statement) (result any, ok bool, blocker *transaction) {
+	s.db.mu.Lock()
+	defer s.db.mu.Unlock()
+	tx := s.tx
+	if tx == nil {
+		tx = newTransaction()
+		defer s.db.end(tx, true)
+	}
+	if st.condition != nil && !st.condition(tx) {
+		return say("rejected"), false, nil
+	}
+	if owner := s.db.locks[st.row]; owner != nil && owner != tx {
+		return say("waits for the row"), false, owner
+	}
+	if st.row != "" {
+		s.db.locks[st.row] = tx
+	}
+	return st.apply(tx), true, nil
+}
+
+// rowIn returns the stock as a transaction sees it.
+func (d *database) rowIn(tx *transaction) stockRow {
+	if tx.row != nil {
+		return *tx.row
+	}
+	return d.row
+}
+
+func (d *database) hasTicket(tx *transaction, buyer string) bool {
+	return slices.Contains(d.tickets, buyer) || slices.Contains(tx.tickets, buyer)
+}

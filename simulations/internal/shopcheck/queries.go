@@ -1,0 +1,136 @@
+package shopcheck
+
+import (
+	"context"
+	"time"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/shop"
+	"redislocklab/simulations/trace"
+)
+
+func (s session) Stock(ctx context.Context) (stock int, err error) {
+	_, err = s.execute(ctx, statement{description: say("read the stock"), apply: func(tx *transaction) any {
+		stock = s.db.rowIn(tx).stock
+		return stock
+	}})
+	return stock, err
+}
+
+func (s session) StockWithVersion(ctx context.Context) (int, int64, error) {
+	var row stockRow
+	_, err := s.execute(ctx, statement{description: say("read the stock"), apply: func(tx *transaction) any {
+		row = s.db.rowIn(tx)
+		return say("%d, version %d", row.stock, row.version)
+	}})
+	return row.stock, row.version, err
+}
+
+func (s session) HasTicket(ctx context.Context, buyer string) (has bool, err error) {
+	_, err = s.execute(ctx, statement{description: say("does %s have a ticket?", buyer), apply: func(tx *transaction) any {
+		has = s.db.hasTicket(tx, buyer)
+		return has
+	}})
+	return has, err
+}
+
+func (s session) AddTicket(ctx context.Context, buyer string) error {
+	s.workSlowly(ctx)
+	st := statement{description: say("add a ticket for %s", buyer), apply: func(tx *transaction) any {
+		tx.tickets = append(tx.tickets, buyer)
+		return nil
+	}}
+	if s.db.uniqueKey {
+		st.row = "ticket of " + buyer
+		st.condition = func(tx *transaction) bool { return !s.db.hasTicket(tx, buyer) }
+	}
+	ok, err := s.execute(ctx, st)
+	if err == nil && !ok {
+		return shop.ErrHasTicket
+	}
+	return err
+}
+
+// update changes the stock row if it meets the condition. change returns the result for the timeline, or nil.
+func (s session) update(ctx context.Context, description string, condition func(stockRow) bool, change func(*stockRow) any) (bool, error) {
+	return s.execute(ctx, statement{
+		description: description,
+		row:         "stock",
+		condition:   func(tx *transaction) bool { return condition(s.db.rowIn(tx)) },
+		apply: func(tx *transaction) any {
+			tx.row = new(s.db.rowIn(tx))
+			return change(tx.row)
+		},
+	})
+}
+
+func (s session) SetStock(ctx context.Context, stock int) error {
+	s.workSlowly(ctx)
+	always := func(stockRow) bool { return true }
+	_, err := s.update(ctx, say("set the stock to %d", stock), always, func(row *stockRow) any {
+		row.stock = stock
+		return nil
+	})
+	return err
+}
+
+func (s session) DecrementStock(ctx context.Context) (bool, error) {
+	s.workSlowly(ctx)
+	left := func(row stockRow) bool { return row.stock > 0 }
+	return s.update(ctx, say("decrement the stock if > 0"), left, func(row *stockRow) any {
+		row.stock--
+		return row.stock
+	})
+}
+
+func (s session) SetStockIfVersion(ctx context.Context, stock int, version int64) (bool, error) {
+	s.workSlowly(ctx)
+	unchanged := func(row stockRow) bool { return row.version == version }
+	return s.update(ctx, say("set the stock to %d if version %d", stock, version), unchanged, func(row *stockRow) any {
+		row.stock = stock
+		row.version++
+		return nil
+	})
+}
+
+func accepts(token int64) func(stockRow) bool {
+	return func(row stockRow) bool { return row.token <= token }
+}
+
+func (s session) StockWithToken(ctx context.Context, token int64) (stock int, ok bool, err error) {
+	ok, err = s.update(ctx, say("read the stock with token %d", token), accepts(token), func(row *stockRow) any {
+		row.token = token
+		stock = row.stock
+		return stock
+	})
+	return stock, ok, err
+}
+
+func (s session) SetStockWithToken(ctx context.Context, stock int, token int64) (bool, error) {
+	s.workSlowly(ctx)
+	return s.update(ctx, say("set the stock to %d with token %d", stock, token), accepts(token), func(row *stockRow) any {
+		row.stock, row.token = stock, token
+		return nil
+	})
+}
+
+// workSlowly spends the time of Request.Works before the first write of a process.
+func (s session) workSlowly(ctx context.Context) {
+	if delay := *s.delay; delay > 0 {
+		*s.delay = 0
+		appcheck.Step(ctx, say("work for %s", trace.Seconds(delay)))
+		time.Sleep(delay)
+	}
+}
+
+// Plain hides the conditional writes of a database, also from a type assertion.
+func Plain(db shop.GuardedDB) shop.DB { return plainDB{db, db} }
+
+type plainDB struct {
+	shop.Tx
+	guarded shop.GuardedDB
+}
+
+func (p plainDB) Transaction(ctx context.Context, work func(shop.Tx) error) error {
+	return p.guarded.Transaction(ctx, func(tx shop.GuardedTx) error { return work(struct{ shop.Tx }{tx}) })
+}

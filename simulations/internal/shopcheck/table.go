@@ -1,0 +1,109 @@
+package shopcheck
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/shop"
+)
+
+// Handlers returns the rows of the table in the README.
+func Handlers() []Handler {
+	const folder = "simulations/shop/"
+	return []Handler{
+		{Name: "no-lock", Title: "no lock", Source: folder + "shop.go:Sell", New: shared(withoutLock)},
+		{Name: "mutex", Title: "a local mutex", Source: folder + "locked.go:SellWithMutex", New: withOwnMutex},
+		{Name: "stage3", Title: "the lock of stage 3", Source: folder + "locked.go:SellWithLock", New: shared(OnPlain(shop.SellWithLock))},
+		{Name: "stage5", Title: "the lock of stage 5", Source: folder + "locked.go:SellWithWatchdog", New: shared(OnPlain(shop.SellWithWatchdog))},
+		{Name: "write-token", Title: "a fencing token on writes only", Source: folder + "guarded.go:SellWithTokenOnWrites", New: shared(shop.SellWithTokenOnWrites)},
+		{Name: "token", Title: "a fencing token on reads and writes", Source: folder + "guarded.go:SellWithToken", New: shared(shop.SellWithToken)},
+		{Name: "update", Title: "a conditional update", Source: folder + "guarded.go:SellWithConditionalUpdate", New: shared(withConditionalUpdate)},
+		{Name: "script", Title: "the stock in Redis, with a Lua script", Source: folder + "guarded.go:SellWithScript", New: shared(OnPlain(shop.SellWithScript)), StockInRedis: true},
+	}
+}
+
+// OnPlain adapts a handler that gets only reads, writes and transactions.
+func OnPlain(buy func(context.Context, *redis.Client, shop.DB, shop.Order) error) Buy {
+	return func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+		return buy(ctx, client, Plain(db), order)
+	}
+}
+
+// shared is Handler.New for a function without variables of its own.
+func shared(buy Buy) func(int) Buy { return func(int) Buy { return buy } }
+
+func withoutLock(ctx context.Context, _ *redis.Client, db shop.GuardedDB, order shop.Order) error {
+	return shop.Sell(ctx, Plain(db), order)
+}
+
+func withOwnMutex(int) Buy {
+	var mu sync.Mutex
+	return func(ctx context.Context, _ *redis.Client, db shop.GuardedDB, order shop.Order) error {
+		return shop.SellWithMutex(ctx, &mu, Plain(db), order)
+	}
+}
+
+func withConditionalUpdate(ctx context.Context, _ *redis.Client, db shop.GuardedDB, order shop.Order) error {
+	return shop.SellWithConditionalUpdate(ctx, db, order)
+}
+
+// Situations returns the columns of the table. In each, two buyers want the last ticket.
+func Situations() []Situation {
+	both, slow := Requests("Ann", "Bob"), Requests("Ann", "Bob")
+	slow[0].Works, slow[1].Arrives = 15*time.Second, 11*time.Second
+	return []Situation{
+		{Name: "simultaneous", Title: "simultaneous requests", Stock: 1, Requests: both, MinSales: 1, Bounds: Within(0, 0)},
+		{Name: "slow", Title: "slow work", Stock: 1, Requests: slow, MinSales: 1, Bounds: Within(0, 0)},
+		{Name: "pause", Title: "a long pause", Stock: 1, Requests: both, Bounds: Within(1, 0)},
+		{Name: "crash", Title: "a crash", Stock: 1, Requests: both, Bounds: Within(0, appcheck.Crash)},
+		{Name: "failover", Title: "a failover of Redis", Stock: 1, Requests: both, Bounds: Within(0, appcheck.Failover)},
+	}
+}
+
+// Requests returns simultaneous requests of these buyers.
+func Requests(buyers ...string) (requests []Request) {
+	for i, buyer := range buyers {
+		requests = append(requests, Request{Order: shop.Order{ID: fmt.Sprint(i + 1), Buyer: buyer}})
+	}
+	return requests
+}
+
+// Within returns bounds with two preemptions, and with one fault if there are kinds.
+func Within(expiries int, kinds appcheck.Kinds) appcheck.Bounds {
+	b := appcheck.DefaultBounds()
+	b.Expiries, b.Preemptions, b.TimeLimit = expiries, 2, time.Minute
+	if kinds != 0 {
+		b.Faults, b.Kinds = 1, kinds
+	}
+	return b
+}
+
+// FindHandler returns the row with that name.
+func FindHandler(name string) (Handler, error) {
+	return find("HANDLER", name, Handlers(), func(h Handler) string { return h.Name })
+}
+
+// FindSituation returns the column with that name.
+func FindSituation(name string) (Situation, error) {
+	return find("CASE", name, Situations(), func(s Situation) string { return s.Name })
+}
+
+const unknownName = "%s must be one of: %s"
+
+func find[T any](variable, name string, all []T, nameOf func(T) string) (found T, err error) {
+	var names []string
+	for _, item := range all {
+		names = append(names, nameOf(item))
+	}
+	if i := slices.Index(names, strings.ToLower(name)); i >= 0 {
+		return all[i], nil
+	}
+	return found, fmt.Errorf(unknownName, variable, strings.Join(names, ", "))
+}
