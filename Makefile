@@ -80,8 +80,10 @@ endif
 # begin make-help
 ifeq ($(filter zh%,$(LAB_LANG)),)
 help:
-	@echo 'Lessons    make stage1                         read the first of five lessons'
+	@echo 'Lessons    make stage0                         see why a lock is needed'
+	@echo '           make stage1                         read the first of five lessons'
 	@echo '           make diff2                          show what stage 2 changes'
+	@echo '           make shop                           learn how to use a lock'
 	@echo 'Exercises  make exercise1                      test the lock that you wrote'
 	@echo '           make hint1 N=2                      show the second of three hints'
 	@echo '           make watch1                         test it after every change'
@@ -112,8 +114,10 @@ help-more:
 	@echo '           make bench-explore                  measure the speed of the explorer'
 else
 help:
-	@echo '课程       make stage1                         阅读第 1 课，共 5 课'
+	@echo '课程       make stage0                         为什么需要锁'
+	@echo '           make stage1                         阅读第 1 课，共 5 课'
 	@echo '           make diff2                          查看第 2 阶段改了哪些代码'
+	@echo '           make shop                           学习怎样正确地使用锁'
 	@echo '练习       make exercise1                      测试你写的锁'
 	@echo '           make hint1 N=2                      查看第 2 条提示，共 3 条'
 	@echo '           make watch1                         每次保存文件后自动测试'
@@ -158,15 +162,18 @@ lab:
 THEIRS = $${PROGRAM:+PROGRAM=$$PROGRAM}$${JAVA_LOCK:+JAVA_LOCK=$$JAVA_LOCK JAVA_CP=$$JAVA_CP}$$LOCK
 
 # begin make-rules
-TARGETS := stage% diff% exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
-.PHONY: progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
-export ACTORS EXPIRIES FAULTS FORMAT JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SCHEDULE SHOW STAGE
+TARGETS := stage% diff% shop exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
+.PHONY: shop progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
+export ACTORS CASE EXPIRIES FAULTS FORMAT HANDLER JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SCHEDULE SHOW STAGE
 
 stage%: lab
 	@$(LAB) lesson "$*" "$$SHOW"
 
 diff%: lab
 	@$(LAB) diff "$*" "$$SHOW"
+
+shop: lab
+	@$(LAB) shop "$$HANDLER" "$$CASE" "$$SHOW"
 
 exercise%: lab
 	@$(LAB) exercise "$*" "$$RACE$$SCHEDULE"

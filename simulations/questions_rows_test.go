@@ -66,52 +66,6 @@ func runTwo(t *testing.T, title string, work func(p *process)) {
 	})
 }
 
-// Two processes sell the last ticket. A transaction takes 10ms to commit, and until then others read
-// the old row.
-func TestTheLastTicket(t *testing.T) {
-	var left, sold atomic.Int64
-	read := func(p *process) int64 {
-		p.log("reads: %d left", left.Load())
-		return left.Load()
-	}
-	commit := func(p *process, tickets int64) {
-		if tickets > 0 {
-			time.Sleep(10 * time.Millisecond)
-			left.Store(tickets - 1)
-			p.log("commits: ticket %d is sold", sold.Add(1))
-		}
-	}
-	sell := func(want int64, title string, work func(p *process)) {
-		t.Run(title, func(t *testing.T) {
-			left.Store(1)
-			sold.Store(0)
-			runTwo(t, title, work)
-			require.Equal(t, want, sold.Load())
-		})
-	}
-
-	sell(2, "unlock, then commit", func(p *process) {
-		p.lock("ticket", time.Second)
-		tickets := read(p)
-		p.unlock()
-		commit(p, tickets)
-	})
-	sell(1, "commit, then unlock", func(p *process) {
-		p.lock("ticket", time.Second)
-		commit(p, read(p))
-		p.unlock()
-	})
-	sell(1, "no lock: UPDATE ... SET left = left - 1 WHERE left = what was read", func(p *process) {
-		tickets := read(p)
-		time.Sleep(10 * time.Millisecond)
-		if left.CompareAndSwap(tickets, tickets-1) {
-			p.log("commits: ticket %d is sold", sold.Add(1))
-		} else {
-			p.log("changes no row, and must read again")
-		}
-	})
-}
-
 // Two processes need the same two rows. If they lock them in different orders, both wait.
 func TestTwoLocks(t *testing.T) {
 	var done atomic.Int64

@@ -15,7 +15,6 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
@@ -70,25 +69,6 @@ func TestClockJumps(t *testing.T) {
 		w.MustOwn(w.A)
 		w.Redis[0].JumpClock(ttl)
 		w.B.TryLock(ttl)
-	})
-}
-
-func TestLockTwice(t *testing.T) {
-	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
-		client, since := connect(), time.Now()
-		first, second := renewal.New(client, "order"), renewal.New(client, "order")
-		require.NoError(t, first.Lock(t.Context(), ttl))
-
-		err := first.Lock(t.Context(), ttl)
-		fmt.Fprintf(t.Output(), "the same *Lock, after %s: %v\n", time.Since(since), err)
-		require.ErrorIs(t, err, renewal.ErrHeld)
-
-		budget, cancel := context.WithTimeout(t.Context(), time.Minute)
-		defer cancel()
-		err = second.Lock(budget, ttl)
-		fmt.Fprintf(t.Output(), "a second *Lock, after %s: %v\n", time.Since(since), err)
-		require.ErrorIs(t, err, context.DeadlineExceeded)
-		require.NoError(t, first.Unlock(t.Context()))
 	})
 }
 

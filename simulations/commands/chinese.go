@@ -14,7 +14,12 @@ var _ = translate.Add(translate.Table{
 	"Workshop":  "工作坊",
 	"Documents": "文档",
 
-	"read the first of five lessons":      "阅读第 1 课，共 5 课",
+	"read the first of five lessons":              "阅读第 1 课，共 5 课",
+	"see why a lock is needed":                    "为什么需要锁",
+	"learn how to use a lock":                     "学习怎样正确地使用锁",
+	"running the shop":                            "正在运行售票的例子",
+	"show whether a handler keeps the data right": "查看一种写法能否保证数据正确",
+
 	"show all changes, not only the idea": "查看全部改动，而不只是核心部分",
 	"show what stage 2 changes":           "查看第 2 阶段改了哪些代码",
 	"test the lock that you wrote":        "测试你写的锁",

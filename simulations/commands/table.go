@@ -7,6 +7,7 @@ var table = []Command{
 		Source: AnySource,
 		Busy:   "running the races of the lesson",
 		Examples: []Example{
+			{Args: []string{"0"}, Help: "see why a lock is needed"},
 			{Args: []string{"1"}, Help: "read the first of five lessons"},
 			{Args: []string{"1", "change"}, Note: "read only its second part, the solution"},
 		},
@@ -16,6 +17,14 @@ var table = []Command{
 		Examples: []Example{
 			{Args: []string{"2"}, Help: "show what stage 2 changes"},
 			{Args: []string{"4", "all"}, Note: "show all changes, not only the idea"},
+		},
+	}, {
+		Group: "Lessons", Name: "shop", Target: "shop", Args: []Arg{"HANDLER", "CASE", "SHOW"}, Endless: true,
+		Source: AnySource,
+		Busy:   "running the shop",
+		Examples: []Example{
+			{Help: "learn how to use a lock"},
+			{Args: []string{"stage5", "pause"}, Note: "show whether a handler keeps the data right"},
 		},
 	},
 

@@ -41,6 +41,9 @@ func (l *Lab) documents() *docgen.Generator {
 		"exploration":         {Args: 1, Write: func(args []string) (string, error) { return l.exploration(g, args[0]) }},
 		"exploration-summary": {Args: 4, Write: l.explorationSummary},
 		"exploration-table":   {Write: l.explorationTable},
+
+		"shop-run":   {Args: 2, More: true, Write: l.shopRun},
+		"shop-table": {Write: l.shopTable},
 	}
 	return g
 }

@@ -54,6 +54,7 @@ type Lab struct {
 var run = map[string]func(l *Lab, args []string) error{
 	"lesson": (*Lab).lesson,
 	"diff":   (*Lab).diff,
+	"shop":   (*Lab).shop,
 
 	"exercise": (*Lab).exercise,
 	"hint":     (*Lab).hint,

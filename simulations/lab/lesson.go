@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations"
@@ -23,28 +24,37 @@ const onServer = "The races below run on the server of REDIS_URL, in real time. 
 var section = regexp.MustCompile(`(?m)^##+ `)
 
 // lesson prints the README of a stage with new runs of its races: args are the stage, and "change" for the
-// second part only. In a terminal, it waits for the reader before the second part, and before a section
-// that the rest of the screen has no room for.
+// second part only. Stage 0 has no lock: it shows why one is needed.
 func (l *Lab) lesson(args []string) error {
 	stage, show := args[0], args[1]
+	if stage == "0" {
+		return l.printLesson("simulations/docs", "why-a-lock.md", show)
+	}
 	folder, err := l.stageFolder(stage)
 	if err != nil {
 		return err
 	}
-	if show != "" && show != "change" {
-		return fmt.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson", show)
-	}
 	if l.redis, err = realredis.FromEnvironment(); err != nil {
 		return err
 	}
-	text, err := l.documents().Readme(folder, l.Language)
+	return l.printLesson(folder, "README.md", show)
+}
+
+// printLesson prints a page of a folder in its two parts. In a terminal, it waits for the reader before the second part,
+// and before a section that the rest of the screen has no room for.
+func (l *Lab) printLesson(folder, page, show string) error {
+	if show != "" && show != "change" {
+		return fmt.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson", show)
+	}
+	text, err := l.documents().Page(filepath.Join(folder, page), l.Language)
 	if err != nil {
 		return err
 	}
 	if l.redis != nil {
 		fmt.Fprint(l.Out, markdown.Wrap(translate.Text(onServer))+"\n")
 	}
-	for _, linked := range []string{folder, "simulations"} { // name files from the working folder
+	topFolder, _, _ := strings.Cut(folder, "/")
+	for _, linked := range slices.Compact([]string{topFolder, "simulations"}) { // name files from the working folder
 		text = strings.ReplaceAll(text, "["+linked+"/", "["+l.path(linked)+"/")
 	}
 	first, second, _ := strings.Cut(commands.ForCaller(text), yourTurn)

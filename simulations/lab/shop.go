@@ -1,0 +1,90 @@
+package lab
+
+import (
+	"fmt"
+	"strings"
+
+	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
+)
+
+// shop prints the lesson about using a lock: args are a handler and a situation, for one cell of the table instead, and
+// "change" for the second part only.
+func (l *Lab) shop(args []string) error {
+	if args[0]+args[1] == "" {
+		return l.printLesson("simulations/shop", "README.md", args[2])
+	}
+	h, s, err := findCell(args[0], args[1])
+	if err != nil {
+		return err
+	}
+	result, err := shopcheck.Explore(l.T, h, s)
+	if err != nil {
+		return err
+	}
+	outcome, explanation := verdict.Broken, "The simplest run that damages the data:"
+	if result.Failure == "" {
+		outcome = verdict.Holds
+		explanation = fmt.Sprintf("The data is right in all %s runs. This is one of them:", drawing.Thousands(result.Runs))
+	}
+	file, function, _ := strings.Cut(h.Source, ":")
+	title := translate.Text(h.Title) + translate.Text(", ") + translate.Text(s.Title)
+	return l.print(markdown.Fence("text", fmt.Sprintf("%-7s %s\n", outcome, title)) +
+		"\n" + explanation + "\n\n" + markdown.Fence("text", shopcheck.Timeline(result)) +
+		fmt.Sprintf("\nTried: two buyers, %s.\n\nThe handler is %s in %s.\n", s.Bounds, function, l.path(file)))
+}
+
+func findCell(handler, situation string) (shopcheck.Handler, shopcheck.Situation, error) {
+	h, err := shopcheck.FindHandler(handler)
+	if err != nil {
+		return h, shopcheck.Situation{}, err
+	}
+	s, err := shopcheck.FindSituation(situation)
+	return h, s, err
+}
+
+// shopRun is the timeline of a cell: args are the handler, the situation, and optionally a schedule.
+func (l *Lab) shopRun(args []string) (string, error) {
+	h, s, err := findCell(args[0], args[1])
+	if err != nil {
+		return "", err
+	}
+	var result appcheck.Result
+	if len(args) > 2 {
+		result, err = shopcheck.Replay(l.T, h, s, args[2])
+	} else {
+		result, err = shopcheck.Explore(l.T, h, s)
+	}
+	return markdown.Fence("text", shopcheck.Timeline(result)), err
+}
+
+// shopTable says which handler keeps the data right in which situation.
+func (l *Lab) shopTable([]string) (string, error) {
+	situations := shopcheck.Situations()
+	text := "| HANDLER \\ CASE |"
+	for _, s := range situations {
+		text += fmt.Sprintf(" %s (`%s`) |", translate.Text(s.Title), s.Name)
+	}
+	text += "\n|---|" + strings.Repeat("---|", len(situations)) + "\n"
+	for _, h := range shopcheck.Handlers() {
+		text += fmt.Sprintf("| %s (`%s`) |", translate.Text(h.Title), h.Name)
+		for _, s := range situations {
+			result, err := shopcheck.Explore(l.T, h, s)
+			switch {
+			case err != nil:
+				return "", fmt.Errorf("%s: %w", commands.Make("shop", h.Name, s.Name), err)
+			case result.Failure != "":
+				text += " ❌ |"
+			default:
+				text += " ✅ |"
+			}
+		}
+		text += "\n"
+	}
+	return text, nil
+}

@@ -1,0 +1,39 @@
+package lab
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/translate"
+)
+
+func TestStage0(t *testing.T) {
+	defer translate.Use("")
+	for language, damage := range map[string]string{"": "2 tickets sold, but there was only 1", "zh": "超卖：卖出 2 张票"} {
+		lab := newLab(t)
+		lab.Language = language
+		text := lab.run(nil, "lesson", "0")
+		require.LessOrEqual(t, strings.Count(text, "\n"), 60)
+		require.Equal(t, 1, strings.Count(text, damage), "only the run without a lock in Redis")
+		require.True(t, strings.HasSuffix(strings.TrimSpace(text), "make stage1"))
+	}
+}
+
+func TestShopLessonAsksBeforeItAnswers(t *testing.T) {
+	lab := newLab(t)
+	first, found := strings.CutSuffix(lab.run(nil, "shop"), lab.run(nil, "shop", "SHOW=change"))
+	require.True(t, found)
+	require.Contains(t, first, "2 tickets sold")
+	require.Contains(t, first, "make exercise14")
+	require.NotContains(t, first, "DecrementStock")
+}
+
+func TestShopShowsOneCell(t *testing.T) {
+	lab := newLab(t)
+	require.Regexp(t, `(?s)BROKEN.*lock:\{stock\} expires.*2 tickets sold.*up to 1 expiry`, lab.run(nil, "shop", "stage3", "pause"))
+	require.Regexp(t, `(?s)holds.*crashes.*up to 1 fault \(crash\)`, lab.run(nil, "shop", "update", "crash"))
+	require.ErrorContains(t, lab.Run([]string{"shop", "stage3"}, false), "CASE must be one of: simultaneous,")
+	require.ErrorContains(t, lab.Run([]string{"shop", "x", "pause"}, false), "HANDLER must be one of: no-lock,")
+}
