@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/translate"
 )
 
 // testOutput runs a test and returns what it logs: args are its folder and its name.
@@ -13,6 +14,7 @@ func (g *Generator) testOutput(args []string) (string, error) {
 	folder, test := args[0], args[1]
 	run := exec.Command("go", "test", "-count=1", "-v", "-run", "^"+test+"$", folder)
 	run.Dir = g.Root
+	run.Env = append(run.Environ(), "LAB_LANG="+translate.Language())
 	out, err := run.Output()
 	if err != nil {
 		return "", fmt.Errorf("%s: %w\n%s", test, err, out)
