@@ -96,13 +96,6 @@ var _ = translate.Add(translate.Table{
 	"%s; in `simulations/peers`: %s": "$1；在 `simulations/peers` 里：$2",
 	"`go test -c %s` and `%s`":       "`go test -c $1` 和 `$2`",
 
-	// The last ticket.
-	"unlock, then commit":               "先解锁，再提交",
-	"%s  %s locks ticket":               "$1  $2 加锁",
-	"%s  %s reads: %d left":             "$1  $2 读取：剩余 $3 张票",
-	"%s  %s unlocks":                    "$1  $2 解锁",
-	"%s  %s commits: ticket %d is sold": "$1  $2 提交：卖出第 $3 张票",
-
 	"what it does": "作用",
 	"stage":        "阶段",
 	"package":      "包",

@@ -57,6 +57,7 @@ type execution struct {
 	expiries    int
 	prolonged   int // steps "w"
 	faults      int
+	faultAt     int // how many steps the process had taken before the last fault
 	preemptions int
 	stepsAtOnce int           // since time has last passed
 	slept       time.Duration // the time that has passed without expiries
@@ -142,6 +143,7 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 	}
 	if fault != sim.NoFault {
 		x.faults++
+		x.faultAt = p.StepsTaken()
 	}
 	x.last, p.delayed = p, false
 	if !p.Began() { // the start and the first step are one, if there is exactly one first step
@@ -156,6 +158,12 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 		p.countPoll(p.SchedulableSteps()[nth])
 	}
 	p.Take(nth, fault)
+	if p.Dead() {
+		for _, f := range p.onCrash {
+			f()
+		}
+		x.runtime.RunUntilBlocked()
+	}
 	if p.Paused() {
 		x.last = nil
 	}

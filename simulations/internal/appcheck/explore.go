@@ -7,6 +7,7 @@ package appcheck
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -25,6 +26,8 @@ type Result struct {
 	Failure  string      // the message of the simplest run that fails; "": none does
 	Trace    trace.Trace // of that run, or of the replay
 	Schedule string      // repeats it
+
+	Example string // the schedule of an eventful run that passes
 
 	Processes int
 	Runs      int
@@ -50,6 +53,7 @@ type exploration struct {
 	result  Result
 
 	simplest *execution // of those that have failed
+	example  []int      // the rank of Result.Example
 	steps    int
 	repeated int
 	wakeUps  map[fingerprint]time.Duration
@@ -95,6 +99,7 @@ func (e *exploration) search() error {
 		}
 		graph.Record(batch[0], x.transitions, x.failure != "")
 		if x.failure == "" {
+			e.offerExample(x)
 			if err := e.checkRepeats(x); err != nil {
 				return err
 			}
@@ -103,6 +108,16 @@ func (e *exploration) search() error {
 		}
 	}
 	return nil
+}
+
+// offerExample keeps the run that shows most: it has the most expiries and faults, no "w", a fault in the middle of a
+// process, a preemption, and the most steps.
+func (e *exploration) offerExample(x *execution) {
+	const middle = 4
+	rank := []int{x.expiries + x.faults, -x.prolonged, min(x.faultAt, middle), min(x.preemptions, 1), len(x.taken)}
+	if !x.redundant && slices.Compare(rank, e.example) > 0 {
+		e.example, e.result.Example = rank, x.schedule()
+	}
 }
 
 // describeFailure returns the simplest failure. If the program can run again, it repeats the run, to add source lines
