@@ -1,0 +1,113 @@
+//go:build unix
+
+package postgres
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/trace"
+)
+
+var (
+	ownerToken = regexp.MustCompile(`[A-Z2-7]{26}`)
+
+	// remainingLease matches the milliseconds with which lock.lua refuses. They depend on the real clock.
+	remainingLease = regexp.MustCompile(`^\[?[1-9]\d*`)
+)
+
+// executeCommand sends the Redis command of event i, and compares its reply.
+func (r *realRun) executeCommand(i int) {
+	e, rest := r.model.Trace[i], r.model.Trace[i+1:]
+	for len(rest) > 0 && rest[0].Kind == trace.Published {
+		rest = rest[1:]
+	}
+	s := r.awaitStep(e, describeCommand(e.Command.Name, e.Command.Args))
+	s.loseReply = len(rest) > 0 && rest[0].Kind == trace.ReplyLost
+	s.proceed <- nil
+	r.await("the reply to "+s.description, func() bool { return len(s.result) > 0 })
+
+	want, got := e.Command.Reply.Text, <-s.result
+	if e.Command.Script == "lock.lua" {
+		want = remainingLease.ReplaceAllString(want, "refused")
+		got = remainingLease.ReplaceAllString(got, "refused")
+	}
+	require.Equal(r.t, want, got, "%s: %s", e.Actor, s.description)
+}
+
+// loseRequest fails the command of an event without sending it. The trace may have no label for a token that has never
+// reached Redis.
+func (r *realRun) loseRequest(e trace.Event) {
+	description := ownerToken.ReplaceAllString(describeCommand(e.Command.Name, e.Command.Args), e.Actor+"'s")
+	r.awaitStep(e, description).proceed <- sim.ErrNoReply
+}
+
+// awaitExpiry returns when Redis has let the key expire. A key with an owner token in its name, such as the receipt of
+// a release, has another name in the trace, and is not waited for.
+func (r *realRun) awaitExpiry(key string) {
+	r.await(key+" to expire", func() bool {
+		const noKey = time.Duration(-2)
+		left, err := r.client.PTTL(r.t.Context(), key).Result()
+		require.NoError(r.t, err)
+		return left == noKey
+	})
+}
+
+// redisHook makes each command a step. owners maps each owner token to its label in the trace: "A's".
+func (p *process) redisHook(owners *sync.Map) clienthook.Hook {
+	label := func(text string) string {
+		return ownerToken.ReplaceAllStringFunc(text, func(token string) string {
+			owner, _ := owners.LoadOrStore(token, p.name+"'s")
+			return owner.(string)
+		})
+	}
+	return func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		var args []string
+		for _, arg := range cmds[0].Args()[1:] {
+			args = append(args, label(sim.ArgText(arg)))
+		}
+		s, err := p.hold(ctx, describeCommand(cmds[0].Name(), args))
+		if err != nil {
+			return clienthook.Fail(cmds, err)
+		}
+		err = send(p.alive, cmds)
+		s.result <- label(describeReply(cmds[0], err))
+		if s.loseReply {
+			return clienthook.Fail(cmds, sim.ErrNoReply)
+		}
+		return err
+	}
+}
+
+// describeCommand identifies a script by its SHA-1 and its first key, because the trace of the shop has no more.
+func describeCommand(name string, args []string) string {
+	if name != "eval" && name != "evalsha" {
+		return name + " " + strings.Join(args, " ")
+	}
+	script := args[0]
+	if name == "eval" {
+		script = redis.NewScript(script).Hash()
+	}
+	return fmt.Sprint("script ", script, " ", args[1:min(3, len(args))])
+}
+
+func describeReply(cmd redis.Cmder, err error) string {
+	switch {
+	case errors.Is(err, redis.Nil):
+		return ""
+	case err != nil:
+		return err.Error()
+	}
+	return fmt.Sprint(reflect.ValueOf(cmd).MethodByName("Val").Call(nil)[0]) // each type of command has its own
+}

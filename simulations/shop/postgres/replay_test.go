@@ -1,0 +1,163 @@
+//go:build unix
+
+package postgres
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/shop"
+	"redislocklab/simulations/shop/postgres/internal/pgtest"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/translate"
+)
+
+// Steps are recognized by their English descriptions.
+func init() { translate.Use("en") }
+
+// replayCounterexample explores a handler in a situation, and reports whether a run fails. If so, a subtest replays
+// that run on real servers. The subtest is parallel, because leases take real time.
+func replayCounterexample(t *testing.T, pg *pgtest.Server, h shopcheck.Handler, s shopcheck.Situation) bool {
+	result, err := shopcheck.Explore(t, h, s)
+	require.NoError(t, err)
+	if result.Failure == "" {
+		return false
+	}
+	model, err := runModel(t, h, s, result.Schedule)
+	require.NoError(t, err)
+	require.Equal(t, result.Failure, model.Failure)
+	t.Run(h.Name+"/"+s.Name, func(t *testing.T) {
+		t.Parallel()
+		replay(t, pg, model)
+	})
+	return true
+}
+
+// modelRun is what happened on the model.
+type modelRun struct {
+	appcheck.Result
+	handler   shopcheck.Handler
+	situation shopcheck.Situation
+	results   []error // of the handler in each process
+}
+
+func runModel(t *testing.T, h shopcheck.Handler, s shopcheck.Situation, schedule string) (m modelRun, err error) {
+	m = modelRun{handler: h, situation: s, results: make([]error, len(s.Requests))}
+	h.New = func(i int) shopcheck.Buy {
+		buy := m.handler.New(i)
+		return func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+			m.results[i] = buy(ctx, client, db, order)
+			return m.results[i]
+		}
+	}
+	m.Result, err = shopcheck.Replay(t, h, s, schedule)
+	return m, err
+}
+
+// replay repeats a run of the model on real servers. Each step, the result of each handler and the damage must be the
+// same.
+func replay(t *testing.T, pg *pgtest.Server, model modelRun) {
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Logf("the model's run %s:\n%s", model.Schedule, shopcheck.Timeline(model.Result))
+		}
+	})
+	r := newRealRun(t, pg, model, startRedis(t, pg, model))
+	for i := range model.Trace {
+		r.follow(i)
+	}
+	r.compareEnd()
+}
+
+// realRun runs the handlers on real servers, in the order of a trace.
+type realRun struct {
+	store
+	model     modelRun
+	redis     redisServers
+	processes []*process
+	began     time.Time
+}
+
+func newRealRun(t *testing.T, pg *pgtest.Server, model modelRun, servers redisServers) *realRun {
+	r := &realRun{store: newStore(t, pg, servers.connect(), model.handler, model.situation), model: model, redis: servers}
+	owners := new(sync.Map)
+	for i := range model.situation.Requests {
+		r.processes = append(r.processes, r.newProcess(i, owners))
+	}
+	r.began = time.Now()
+	return r
+}
+
+// follow makes event i of the trace happen, no earlier than in the model.
+func (r *realRun) follow(i int) {
+	e := r.model.Trace[i]
+	time.Sleep(time.Until(r.began.Add(e.At)))
+	if r.redis.pair != nil && i == r.redis.firstLostWrite {
+		r.detachReplica()
+	}
+	switch e.Kind {
+	case trace.Stepped:
+		if !strings.HasPrefix(e.Call, "work for ") { // the time of the next step makes the work slow
+			require.Equal(r.t, e.Command.Reply.Text, r.executeStatement(e), "%s: %s", e.Actor, e.Call)
+		}
+	case trace.Carried:
+		r.executeCommand(i)
+	case trace.Lost:
+		r.loseRequest(e)
+	case trace.KeyExpired:
+		r.awaitExpiry(e.Call)
+	case trace.Crashed:
+		r.crash(r.actor(e))
+	case trace.FailedOver:
+		r.redis.pair.Failover()
+	case trace.ReplyLost: // executeCommand has dropped the reply
+	case trace.Subscribed, trace.Unsubscribed, trace.Published: // these are not steps, and happen by themselves
+	default:
+		r.t.Fatalf("an event of the kind %q cannot be replayed", e.Kind)
+	}
+}
+
+// compareEnd compares the results of the handlers and the damage. A handler that never ends in the model must still be
+// running; such a run has no final data.
+func (r *realRun) compareEnd() {
+	var results []error
+	for i, p := range r.processes {
+		switch {
+		case p.crashed:
+			results = append(results, errStopped)
+		case strings.Contains(r.model.Failure, p.name+" has not ended"):
+			require.Empty(r.t, p.result, "%s has ended", p.name)
+		default:
+			p.start()
+			r.await(p.name+" to return", func() bool { return len(p.result) > 0 })
+			err := <-p.result
+			require.Equal(r.t, fmt.Sprint(r.model.results[i]), fmt.Sprint(err), "the result of %s", p.name)
+			results = append(results, err)
+		}
+	}
+	if len(results) == len(r.processes) {
+		require.Equal(r.t, strings.TrimSpace(r.model.Failure), r.model.situation.Damage(r.outcome(results)))
+	}
+}
+
+// limit ends a test that hangs.
+const limit = time.Minute
+
+// await returns when the condition is true.
+func (r *realRun) await(what string, condition func() bool) {
+	r.t.Helper()
+	for end := time.Now().Add(limit); !condition(); time.Sleep(2 * time.Millisecond) {
+		if time.Now().After(end) {
+			r.t.Fatalf("timed out waiting for %s", what)
+		}
+	}
+}

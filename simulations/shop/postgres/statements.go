@@ -1,0 +1,35 @@
+package postgres
+
+// A page shows these constants by name: "<!-- begin sql readWithToken writeWithToken -->". $1 is always the event.
+
+// The schema.
+const (
+	createEvents  = `CREATE TABLE events (id bigint PRIMARY KEY, stock int NOT NULL)`
+	createTickets = `CREATE TABLE tickets (event_id bigint NOT NULL, buyer text NOT NULL)`
+	addFence      = `ALTER TABLE events ADD fence bigint NOT NULL DEFAULT 0`
+	addVersion    = `ALTER TABLE events ADD version bigint NOT NULL DEFAULT 0`
+	addUniqueKey  = `ALTER TABLE tickets ADD UNIQUE (event_id, buyer)`
+)
+
+// The statements of shop.Tx.
+const (
+	readStock  = `SELECT stock FROM events WHERE id = $1`
+	writeStock = `UPDATE events SET stock = $2 WHERE id = $1`
+	hasTicket  = `SELECT EXISTS (SELECT FROM tickets WHERE event_id = $1 AND buyer = $2)`
+
+	// Without ON CONFLICT, a duplicate would abort the whole transaction.
+	addTicket = `INSERT INTO tickets (event_id, buyer) VALUES ($1, $2)
+ON CONFLICT DO NOTHING`
+)
+
+// The statements that shop.GuardedTx adds.
+const (
+	decrementStock = `UPDATE events SET stock = stock - 1 WHERE id = $1 AND stock > 0`
+
+	readWithVersion = `SELECT stock, version FROM events WHERE id = $1`
+	writeIfVersion  = `UPDATE events SET stock = $3, version = version + 1
+WHERE id = $1 AND version = $2`
+
+	readWithToken  = `UPDATE events SET fence = $2 WHERE id = $1 AND fence <= $2 RETURNING stock`
+	writeWithToken = `UPDATE events SET fence = $2, stock = $3 WHERE id = $1 AND fence <= $2`
+)
