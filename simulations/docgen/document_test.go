@@ -1,8 +1,10 @@
 package docgen
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -23,7 +25,8 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/game.md":            "play",
 		"simulations/docs/architecture.md":    "package-table package-graph",
 		"simulations/docs/commands.md":        "commands without-make",
-		"simulations/docs/fencing.md":         "race exploration-summary race",
+		"simulations/docs/fencing.md":         "race exploration-summary sql sql race sql sql",
+		"simulations/docs/postgres.md":        "file",
 		"simulations/docs/quorum.md":          "race race beyond-verdicts",
 		"simulations/docs/delex.md":           "diff exploration-summary diff",
 		"stage1_setnx/README.md":              "race code race race exploration-summary broken-races",
@@ -42,4 +45,51 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		}
 		require.Equal(t, blocks, strings.Join(found, " "), path)
 	}
+}
+
+// looksLikeSQL matches a code block in SQL, and keywords that Redis does not have.
+var looksLikeSQL = regexp.MustCompile("(?i:```\\w*sql)|" +
+	`\b(UPDATE|INSERT|WHERE|DELETE FROM|SELECT [^\d\s]\w*|(CREATE|ALTER) (TABLE|UNIQUE|INDEX)|ON CONFLICT|NOT NULL)`)
+
+// untestedSQL returns the SQL in a page that no block has taken from the tested module.
+func untestedSQL(page string) []string {
+	for _, parts := range markdownFormat.block.FindAllStringSubmatch(page, -1) {
+		if strings.HasPrefix(parts[2], "sql ") || strings.Contains(parts[2], " "+testedSQL) {
+			page = strings.Replace(page, parts[0], "", 1)
+		}
+	}
+	return looksLikeSQL.FindAllString(page, -1)
+}
+
+func TestPagesHaveOnlyTestedSQL(t *testing.T) {
+	pages, _ := filepath.Glob("../../README*.md")
+	folders, _ := filepath.Glob("../../stage*")
+	for _, folder := range append(folders, "..") {
+		require.NoError(t, filepath.WalkDir(folder, func(path string, _ fs.DirEntry, err error) error {
+			if strings.HasSuffix(path, ".md") {
+				pages = append(pages, path)
+			}
+			return err
+		}))
+	}
+	for _, path := range pages {
+		page, err := os.ReadFile(path)
+		require.NoError(t, err)
+		require.Empty(t, untestedSQL(strings.ReplaceAll(string(page), "\r\n", "\n")), "%s: use a block of the kind sql", path)
+	}
+	for _, page := range []string{
+		"```sql\nselect 1;\n```", "use `UPDATE … WHERE version = 7`", "`SELECT * FROM events`",
+		"<!-- begin file other.go -->\nINSERT INTO events\n<!-- end -->",
+	} {
+		require.NotEmpty(t, untestedSQL(page), page)
+	}
+}
+
+func TestSQLBlock(t *testing.T) {
+	g := &Generator{T: t, Root: "../.."}
+	block, err := g.sql([]string{"readStock"})
+	require.NoError(t, err)
+	require.Equal(t, "```sql\nSELECT stock FROM events WHERE id = $1;\n```\n", block)
+	_, err = g.sql([]string{"noSuch"})
+	require.ErrorContains(t, err, "no string constant noSuch")
 }

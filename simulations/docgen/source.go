@@ -2,8 +2,12 @@ package docgen
 
 import (
 	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 
 	"redislocklab/simulations/excerpt"
@@ -42,6 +46,40 @@ func (g *Generator) diff(args []string) (string, error) {
 func (g *Generator) file(args []string) (string, error) {
 	text, err := os.ReadFile(filepath.Join(g.Root, filepath.FromSlash(args[0])))
 	return markdown.Fence("go", string(text)), err
+}
+
+// testedSQL is the module whose tests run its statements on PostgreSQL.
+const testedSQL = "simulations/shop/postgres/"
+
+// sql shows statements of that module, by the names of their constants.
+func (g *Generator) sql(names []string) (string, error) {
+	var text strings.Builder
+	for _, name := range names {
+		statement, err := stringConstant(filepath.Join(g.Root, testedSQL, "statements.go"), name)
+		if err != nil {
+			return "", err
+		}
+		text.WriteString(statement + ";\n")
+	}
+	return markdown.Fence("sql", text.String()), nil
+}
+
+// stringConstant returns the value of a constant that a Go file declares with a string literal.
+func stringConstant(file, name string) (string, error) {
+	parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.SkipObjectResolution)
+	if err != nil {
+		return "", err
+	}
+	for node := range ast.Preorder(parsed) {
+		spec, ok := node.(*ast.ValueSpec)
+		if !ok || len(spec.Values) != 1 || spec.Names[0].Name != name {
+			continue
+		}
+		if literal, ok := spec.Values[0].(*ast.BasicLit); ok && literal.Kind == token.STRING {
+			return strconv.Unquote(literal.Value)
+		}
+	}
+	return "", fmt.Errorf("%s has no string constant %s", file, name)
 }
 
 // texts splits the last arguments of a block at each slash: "/ for { / select".
