@@ -52,6 +52,7 @@ PACK := Packing the last commit and the modules that it needs ...
 CHECK := Checking the code and the documents: this takes minutes ...
 MEASURE_EXPLORER := Measuring the speed of the explorer ...
 NO_SERVER := redis-server is not installed (apt-get install redis-server, or brew install redis).
+NO_POSTGRES := PostgreSQL is not installed (apt-get install postgresql): its tests are skipped.
 NO_SERVER_COLUMN := Without redis-server, some races are not run.
 else
 NO_TARGET := 没有命令 "make %s"。
@@ -69,6 +70,7 @@ PACK := 正在打包最新的提交和它依赖的模块……
 CHECK := 正在检查代码和文档，需要几分钟……
 MEASURE_EXPLORER := 正在测量探索器的速度……
 NO_SERVER := 没有安装 redis-server（apt-get install redis-server 或 brew install redis）。
+NO_POSTGRES := 没有安装 PostgreSQL（apt-get install postgresql），跳过相关测试。
 NO_SERVER_COLUMN := 没有安装 redis-server，有些故障场景不会运行。
 endif
 
@@ -148,7 +150,7 @@ endif
 # Go is asked to build the lab's program only if a file has changed, because that alone takes a second.
 lab:
 	@if [ ! -e $(LAB) ]; then echo '$(FIRST_BUILD)' >&2; \
-	elif changed=$$(find go.mod go.sum stage* simulations -type d \( -name exercise -o -name 'exercise_*' \) -prune \
+	elif changed=$$(find go.mod go.sum stage* simulations -type d -name 'exercise*' -prune \
 		-o -cnewer $(LAB) ! -name '*.md' -print) && [ -z "$$changed" ]; then exit 0; \
 	else echo '$(NEXT_BUILD)' >&2; fi; \
 	mkdir -p .build && touch .build/started && sh $(COMPILE) ./simulations/locklab && \
@@ -279,9 +281,14 @@ room:
 
 # The parts of make check. .ci/run runs several of them at the same time.
 .PHONY: check-lab check-api update-api check-systems check-code check-docs check-race check-tests check-peers check-peers-code check-peers-tests
-check: check-api check-lab check-peers check-systems
+.PHONY: check-postgres check-postgres-code check-postgres-tests
+check: check-api check-lab check-peers check-postgres check-systems
 check-lab: check-code check-docs check-race check-tests
 check-peers: check-peers-code check-peers-tests
+check-postgres: check-postgres-code check-postgres-tests
+
+# The shop on a real database is a module of its own, because it needs pgx.
+POSTGRES := simulations/shop/postgres
 
 check-code:
 	@$(info $(CHECK))bad=$$(gofmt -l . 2>/dev/null | grep -v /exercise); if [ -n "$$bad" ]; then echo "gofmt -w these:"; echo "$$bad"; exit 1; fi
@@ -302,7 +309,7 @@ check-systems:
 	@for system in windows darwin; do \
 		echo "go vet for $$system"; \
 		export GOOS=$$system CGO_ENABLED=0; \
-		go vet $$(go list -e ./... | grep -v /exercise) && go -C simulations/peers vet ./... || exit 1; \
+		go vet $$(go list -e ./... | grep -v /exercise) && go -C simulations/peers vet ./... && go -C $(POSTGRES) vet ./... || exit 1; \
 	done
 
 check-docs: lab
@@ -317,10 +324,19 @@ check-tests:
 	@echo 'go test'; go test -vet=off -timeout 20m $(SLOW_FLAGS) $(filter $(PACKAGES),$(SLOWEST)) $(filter $(SLOW),$(PACKAGES))
 	@echo 'go test -short'; go test -short -vet=off $(filter-out $(SLOW),$(PACKAGES))
 
-check-peers-code:
-	@echo 'go vet and staticcheck in simulations/peers'
-	@cd simulations/peers && go vet ./... && "$$(cd ../.. && go tool -n -modfile=.ci/tools.mod staticcheck)" ./... && go mod tidy -diff
+check-peers-code: NESTED := simulations/peers
+check-postgres-code: NESTED := $(POSTGRES)
+check-peers-code check-postgres-code:
+	@echo 'go vet and staticcheck in $(NESTED)'
+	@staticcheck=$$(go tool -n -modfile=.ci/tools.mod staticcheck) && cd $(NESTED) && go vet ./... && "$$staticcheck" ./... && go mod tidy -diff
 
 check-peers-tests:
 	@echo 'go test in simulations/peers'
 	@cd simulations/peers && go test -vet=off -count=1 ./...
+
+# The replays mostly wait for leases, so more of them run at once than there are cores.
+check-postgres-tests:
+	@echo 'go test in $(POSTGRES)'
+	@command -v redis-server > /dev/null || echo '$(NO_SERVER)' >&2
+	@command -v postgres > /dev/null || ls /usr/lib/postgresql/*/bin/postgres > /dev/null 2>&1 || echo '$(NO_POSTGRES)' >&2
+	@cd $(POSTGRES) && go test -vet=off -count=1 -parallel 8 -timeout 20m ./...
