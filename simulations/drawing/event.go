@@ -51,7 +51,7 @@ func action(e trace.Event) string {
 	case trace.Detached:
 		return "the replica" + of(e.Node) + " receives nothing more"
 	case trace.FailedOver, trace.NodeCrashed, trace.NodeRestarts:
-		return node(e.Node) + " " + actions[e.Kind]
+		return cmp.Or(e.Call, node(e.Node)+" "+actions[e.Kind]) // in an application, Call says what a failover loses
 	case trace.ClockJumped:
 		return "the clock of " + node(e.Node) + " jumps by " + trace.Seconds(e.Jump)
 	}

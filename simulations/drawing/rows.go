@@ -45,8 +45,6 @@ func Rows(tr trace.Trace, columns int) string {
 // actionWithArguments is Action with the keys and values of a command.
 func actionWithArguments(e trace.Event) string {
 	switch {
-	case e.Kind == trace.FailedOver && e.Call != "":
-		return translate.Text(e.Call)
 	case isScript(e.Command) && !strings.HasSuffix(e.Command.Script, ".lua") && e.Call != "":
 		return e.Call + ": " + commandWithArguments(e.Command) // only its sender tells what it does
 	case e.Command.Name != "":

@@ -29,6 +29,9 @@ func (p plan) bars(e trace.Event, next time.Duration, height int) (drawn shapes)
 		}
 		line(name, p.node(i))
 	}
+	if p.database {
+		line("database", p.databaseLine())
+	}
 	for i, name := range p.clients {
 		line(name, p.client(i))
 		if e.DoingOf(name) == trace.Standing {

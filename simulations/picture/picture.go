@@ -20,7 +20,7 @@ type Picture struct {
 	Rows          []Row   // one for each of drawing.Steps
 }
 
-// The widths of the lanes, and other lengths. A letter is 6 pixels wide.
+// The widths of the lanes, and other lengths.
 const (
 	clockWidth    = 50
 	clientWidth   = 124
@@ -28,13 +28,31 @@ const (
 	resourceWidth = 56
 	headHeight    = 22
 	line          = 12 // from one line of text to the next
-	letters       = 17 // that fit beside a client: "SET NX PX 10s GET"
+	letterWidth   = 6
 )
 
 // Of computes the picture of a trace. broken: the last step broke a promise.
 func Of(tr trace.Trace, broken bool) Picture {
 	steps := drawing.Steps(tr)
+	return planOf(steps, drawing.Actors(tr)).draw(steps, broken)
+}
+
+// OfApplication computes the picture of the run of an application. Its commands have their keys, and its other steps
+// go to a database.
+func OfApplication(tr trace.Trace) Picture {
+	steps := drawing.Steps(tr)
+	for i, step := range steps {
+		if step.Command.Name != "" && step.Repeated == 0 && step.Group.Times == 0 {
+			steps[i].Action = drawing.WithKey(step.Event)
+		}
+	}
 	p := planOf(steps, drawing.Actors(tr))
+	p.database = true
+	p.indent = 6 // there are no bars beside a client, and keys need the room
+	return p.draw(steps, false)
+}
+
+func (p plan) draw(steps []drawing.Step, broken bool) Picture {
 	drawn := Picture{Width: p.resource + resourceWidth, Heads: p.heads(), Height: headHeight}
 	before := trace.Event{}
 	for i, step := range steps {
@@ -64,12 +82,14 @@ type plan struct {
 	clients  []string        // their names
 	nodes    int             // the number of Redis servers
 	resource int             // where its lane begins
+	database bool            // the resource is the database of an application
+	indent   int             // from the line of a client to its texts
 	longest  time.Duration   // lease in the trace: it is drawn with the full width
 	crashed  map[string]bool // the clients and servers that have crashed so far
 }
 
 func planOf(steps []drawing.Step, clients []string) plan {
-	p := plan{clients: clients, nodes: 1, crashed: map[string]bool{}}
+	p := plan{clients: clients, nodes: 1, indent: 16, crashed: map[string]bool{}}
 	for _, e := range steps {
 		p.nodes = max(p.nodes, len(e.Nodes))
 		for _, lease := range e.Nodes {
@@ -91,8 +111,14 @@ func (p plan) heads() (heads []Words) {
 		}
 		heads = append(heads, Words{X: p.node(i), Class: "m", Lines: []string{name}})
 	}
+	if p.database {
+		return append(heads, Words{X: p.databaseLine(), Class: "m", Lines: []string{translate.Text("database")}})
+	}
 	return append(heads, Words{X: p.resource + resourceWidth - 4, Class: "e", Lines: []string{translate.Text("resource")}})
 }
+
+// databaseLine is the position of the line of the database.
+func (p plan) databaseLine() int { return p.resource + resourceWidth/2 }
 
 // client is the position of the line of the nth client.
 func (p plan) client(nth int) int { return clockWidth + nth*clientWidth + 4 }

@@ -77,7 +77,7 @@ func (p plan) row(before trace.Event, step drawing.Step) Row {
 	x, text, title := p.nodeOf(step.Node), Words{X: p.node(0) - 12, Class: "e"}, []string{r.Title()}
 	if step.Actor != "" {
 		x = p.lane(step.Actor)
-		text, title = Words{X: x + 16}, lines(r.Title())
+		text, title = Words{X: x + p.indent}, p.lines(r.Title())
 	}
 	if r.Kind != trace.Crashed {
 		r.Marks.add("d", "M%d 0h0", x)
@@ -99,7 +99,7 @@ func (p plan) row(before trace.Event, step drawing.Step) Row {
 func (p plan) below(r *Row, before trace.Event, text Words, next int, words []string) {
 	aside := next // the same for the lanes of other clients
 	if r.Result != "" {
-		words = append(words, lines("→ "+r.Result)...)
+		words = append(words, p.lines("→ "+r.Result)...)
 	}
 	if misleads(before, r.Event, r.Actor) {
 		words = append(words, translate.Text(belief))
@@ -116,7 +116,7 @@ func (p plan) below(r *Row, before trace.Event, text Words, next int, words []st
 	}
 	for _, other := range p.clients {
 		if other != r.Actor && misleads(before, r.Event, other) {
-			r.write(Words{X: p.lane(other) + 16}, aside, []string{translate.Text(belief)})
+			r.write(Words{X: p.lane(other) + p.indent}, aside, []string{translate.Text(belief)})
 			next = max(next, aside+line)
 		}
 	}
@@ -138,6 +138,9 @@ func (p plan) arrow(r *Row, x int) (end int, drawn bool) {
 	case trace.Lost: // it does not arrive
 		end = redis - 24
 		r.Marks.add("x", cross, end)
+	case trace.Stepped:
+		end = p.databaseLine() - 2
+		r.Marks.add("a", head, end)
 	case trace.Accepted:
 		end = p.resource + 4
 		r.Marks.add("a", head, end)
@@ -178,7 +181,8 @@ func (r *Row) write(text Words, y int, lines []string) {
 }
 
 // lines breaks a text that is written beside a client.
-func lines(text string) (lines []string) {
+func (p plan) lines(text string) (lines []string) {
+	letters := (clientWidth - p.indent - 1) / letterWidth // "SET NX PX 10s GET" fits
 	for _, line := range drawing.Wrap(text, "", letters) {
 		lines = append(lines, strings.TrimSpace(line))
 	}
