@@ -2,11 +2,7 @@ package report
 
 import (
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -60,8 +56,18 @@ func (s Run) sourceFolder() string {
 // Functions returns the functions that sent the commands of the run, the latest first. It omits those whose source code is not found, as
 // that of a lock in another language.
 func (s Run) Functions() (functions []Function) {
-	notes := map[string]map[int][]Note{} // by file and line
 	rows := s.Picture().Rows
+	notes := notesOf(rows)
+	for _, file := range slices.Sorted(maps.Keys(notes)) {
+		functions = append(functions, functionsOf(filepath.Join(s.sourceFolder(), file), notes[file], rows)...)
+	}
+	slices.SortStableFunc(functions, func(a, b Function) int { return b.lastStep() - a.lastStep() })
+	return functions
+}
+
+// notesOf returns the steps that have a source line, by file and line.
+func notesOf(rows []picture.Row) map[string]map[int][]Note {
+	notes := map[string]map[int][]Note{}
 	for i, row := range rows {
 		file, line := sourceLine(row)
 		if file == "" {
@@ -72,11 +78,7 @@ func (s Run) Functions() (functions []Function) {
 		}
 		notes[file][line] = append(notes[file][line], Note{i + 1, row})
 	}
-	for _, file := range slices.Sorted(maps.Keys(notes)) {
-		functions = append(functions, functionsOf(filepath.Join(s.sourceFolder(), file), notes[file], rows)...)
-	}
-	slices.SortStableFunc(functions, func(a, b Function) int { return b.lastStep() - a.lastStep() })
-	return functions
+	return notes
 }
 
 // lastStep returns the step of the last command that the function sent.
@@ -100,32 +102,15 @@ func sourceLine(row picture.Row) (file string, line int) {
 
 // functionsOf returns the functions in a file that sent commands.
 func functionsOf(path string, notes map[int][]Note, rows []picture.Row) (functions []Function) {
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return nil
-	}
-	set := token.NewFileSet()
-	parsed, err := parser.ParseFile(set, path, text, parser.SkipObjectResolution)
-	if err != nil {
-		return nil
-	}
-	lines := strings.Split(strings.ReplaceAll(string(text), "\r\n", "\n"), "\n")
-	for _, declaration := range parsed.Decls {
-		first, last := set.PositionFor(declaration.Pos(), false).Line, set.PositionFor(declaration.End(), false).Line
-		f := Function{File: filepath.Base(path)}
-		if function, ok := declaration.(*ast.FuncDecl); ok {
-			f.Name = function.Name.Name
-		}
-		sends := false
-		for n := first; n <= last; n++ {
-			line := Line{Number: n, Code: strings.ReplaceAll(strings.ToValidUTF8(lines[n-1], "?"), "\t", "  "), Sent: notes[n]}
+	for _, d := range readDeclarations(path) {
+		f := d.withNotes(notes)
+		last := f.Lines[len(f.Lines)-1].Number
+		for i, line := range f.Lines {
 			for _, note := range line.Sent {
-				line.Between = append(line.Between, between(note, last, rows)...)
+				f.Lines[i].Between = append(f.Lines[i].Between, between(note, last, rows)...)
 			}
-			sends = sends || line.Sent != nil
-			f.Lines = append(f.Lines, line)
 		}
-		if sends {
+		if f.lastStep() > 0 {
 			f.Lines = withoutDistant(f.Lines)
 			functions = append(functions, f)
 		}
