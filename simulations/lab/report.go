@@ -53,6 +53,7 @@ func (l *Lab) writePage(page report.Page, name string) error {
 	for _, run := range page.Asked { // the start page does not link to it
 		address += "#" + run.Address()
 	}
-	_, err := fmt.Fprintf(l.Out, "%s: %s runs, %s KB. Open it in a browser.\n", address, drawing.Thousands(len(page.Runs())), drawing.Thousands(text.Len()/1000))
+	runs := bytes.Count(text.Bytes(), []byte("<article ")) // page.Runs omits those of the shop
+	_, err := fmt.Fprintf(l.Out, "%s: %s runs, %s KB. Open it in a browser.\n", address, drawing.Thousands(runs), drawing.Thousands(text.Len()/1000))
 	return err
 }

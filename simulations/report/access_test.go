@@ -39,7 +39,7 @@ func TestAccessibility(t *testing.T) {
 	c, file, _ := startLab(t)
 	code := axeScript(t)
 	const gcPause = "race=gc-pause&lock=stage2_owner_token"
-	for _, address := range []string{"", gcPause + "&step=9", gcPause + "&beside=stage3_lua&step=9", gcPause + "x"} {
+	for _, address := range []string{"", gcPause + "&step=9", gcPause + "&beside=stage3_lua&step=9", gcPause + "x", shopPause, shopPause + "&beside=token&step=5"} {
 		c.open(file, address)
 		run[any](c, "%s; undefined", code)
 		run[any](c, `document.querySelectorAll('[hidden]').forEach(element => element.remove())`) // they make axe-core slow

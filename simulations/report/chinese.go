@@ -46,7 +46,7 @@ process is paused. A bar in the lane of the resource: the process is in the crit
 two steps that together break the promise. Keys: ← → Home End, and ! for the violation.</p>`,
 	`<p>怎么看图：时间从上往下，不按比例，每一步都标有时刻。Redis 一列的粗条是租约，越接近过期越窄。进程旁边的实心条：进程持有锁。同色斜线：进程以为自己持有锁，其实没有。灰色斜线：进程暂停。资源一列的条：进程在临界区里。红色背景标出共同违反保证的两步。按键：← → Home End，! 跳到出错处。</p>`,
 
-	"`${run.lock}: nothing yet`", "`${run.lock}：还没有事件`",
+	"`${run.name}: nothing yet`", "`${run.name}：还没有事件`",
 	"'The lock is free.'", "'锁空闲。'",
 	"`${latest.owner} holds the lock.`", "`${latest.owner} 持有锁。`",
 	"' This run has ended.'", "' 这次运行已结束。'",
@@ -60,7 +60,7 @@ func inLanguage(source string) string {
 	if !translate.Chinese() {
 		return source
 	}
-	return strings.NewReplacer(slices.Concat(chineseGame, chinesePage)...).Replace(source)
+	return strings.NewReplacer(slices.Concat(chineseGame, chineseShop, chinesePage)...).Replace(source)
 }
 
 // chineseSentence is Sentence in Chinese.

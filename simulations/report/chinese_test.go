@@ -9,8 +9,8 @@ import (
 )
 
 func TestChinesePageReplacesExistingTexts(t *testing.T) {
-	texts := slices.Concat(chinesePage, chineseGame)
+	texts := slices.Concat(chinesePage, chineseGame, chineseShop)
 	for i := 0; i < len(texts); i += 2 {
-		require.True(t, strings.Contains(pageTemplate+pageScript+gameTemplate+gameScript, texts[i]), texts[i])
+		require.True(t, strings.Contains(pageTemplate+pageScript+gameTemplate+gameScript+shopTemplate+shopScript, texts[i]), texts[i])
 	}
 }

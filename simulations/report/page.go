@@ -1,7 +1,8 @@
 // Package report writes everything that the lab can show into one HTML page. The page needs no network.
 // Without JavaScript it shows all runs, one below the other. Start with play.go, which runs the races. highlight.go has
 // the races that the page shows first, and source.go finds the source code of their commands. This file writes the page:
-// page.html.tmpl has its structure, state.js finds the run that the URL names, and page.js shows it.
+// page.html.tmpl has its structure, state.js finds the run that the URL names, and page.js shows it. The files whose
+// names begin with "shop" add the runs of the ticket shop.
 package report
 
 import (
@@ -28,6 +29,8 @@ type Page struct {
 	Bounds     string // of these explorations; "": the defaults of the explorer
 	Asked      []Run  // additional schedules, which the start page does not list
 	Games      []Game
+
+	shop [][]shopRun // a row for each handler, and a column for each situation
 }
 
 // Table has the results of several races: a row for each race, and a column for each lock.
@@ -50,6 +53,10 @@ var (
 	gameTemplate string
 	//go:embed game.js
 	gameScript string
+	//go:embed shop.html.tmpl
+	shopTemplate string
+	//go:embed shop.js
+	shopScript string
 )
 
 func pageTemplates() *template.Template {
@@ -58,27 +65,28 @@ func pageTemplates() *template.Template {
 		"parts": func(name string) []string { return strings.SplitAfter(name, "_") }, // where a heading may break
 		"text":  func(english any) string { return translate.Text(fmt.Sprint(english)) },
 	}
-	return template.Must(template.Must(picture.Templates.Clone()).Funcs(functions).New("page").Parse(inLanguage(pageTemplate + gameTemplate)))
+	return template.Must(template.Must(picture.Templates.Clone()).Funcs(functions).New("page").Parse(inLanguage(pageTemplate + gameTemplate + shopTemplate)))
 }
 
 // Write writes the page as HTML. All texts of the runs are escaped.
 func (p Page) Write(out io.Writer) error {
 	colours := fmt.Sprintf(":root { %s }\n@media (prefers-color-scheme: dark) { :root { %s } }\n", picture.Light, picture.Dark)
-	script := stateScript + inLanguage(gameScript+pageScript)
+	script := stateScript + inLanguage(gameScript+shopScript+pageScript)
 	hash := sha256.Sum256([]byte(script))
 	return pageTemplates().ExecuteTemplate(out, "page", struct {
 		Page
+		Shop       [][]shopRun
 		Hatches    []picture.Hatch
 		Style      template.CSS
 		Script     template.JS
 		ScriptHash string // the browser runs no other script
 	}{
-		p, picture.Hatches(), template.CSS(colours + picture.Style + pageStyle), template.JS(script),
+		p, p.shop, picture.Hatches(), template.CSS(colours + picture.Style + pageStyle), template.JS(script),
 		"sha256-" + base64.StdEncoding.EncodeToString(hash[:]),
 	})
 }
 
-// Runs returns all runs that have something to draw, without duplicates.
+// Runs returns all runs of locks that have something to draw, without duplicates.
 func (p Page) Runs() (runs []Run) {
 	added := map[string]bool{}
 	add := func(candidates []Run) {

@@ -18,6 +18,7 @@ function render() {
   }
   byID('runs').className = `runs ${shown.length > 1 ? 'beside' : 'single'}`;
   showHighlight(view);
+  showShopTable(shown);
   if (shown.length === 0) return;
 
   const divergence = findDivergence(view), positions = rowPositions(view, divergence);
@@ -26,7 +27,7 @@ function render() {
   for (const button of document.querySelectorAll('#controls button')) { // a button with "disabled" would lose the focus
     button.setAttribute('aria-disabled', targetRow(view, button.dataset.target) === undefined);
   }
-  listOtherLocks(view);
+  listComparisons(view);
 }
 
 // layOut moves the steps of a run to the positions of their rows, and hides those after the current row.
@@ -44,7 +45,8 @@ function layOut(run, side, view, positions, divergence) {
     row.classList.toggle('divergence', rowOf[i] === divergence);
     if (isCurrent) row.setAttribute('aria-current', 'step'); else row.removeAttribute('aria-current');
   });
-  showSource(run, step => rowOf[step] < current, step => rowOf[step] < marked);
+  const show = run.handler ? showHandler : showSource;
+  show(run, step => rowOf[step] < current, step => rowOf[step] < marked);
   const label = run.svg.querySelector('.part');
   label.style.display = divergence >= 0 && divergence < current ? '' : 'none';
   label.setAttribute('transform', `translate(0 ${(positions[divergence] ?? 0) - 17})`);
@@ -90,10 +92,11 @@ function describe(view, divergence) {
   const { shown, rows, current } = view, marked = markedRow(view);
   const texts = shown.map((run, side) => {
     const latest = run.steps[rows.slice(0, marked).findLast(row => row[side] !== undefined)?.[side]];
-    if (!latest) return `${run.lock}: nothing yet`;
+    if (!latest) return `${run.name}: nothing yet`;
     const owner = latest.owner === '–' ? 'The lock is free.' : `${latest.owner} holds the lock.`;
+    const state = run.handler ? outcomeAfter(run, latest) : owner;
     const ended = latest === run.steps.at(-1) && rows[marked - 1][side] === undefined ? ' This run has ended.' : '';
-    return `${shown.length > 1 ? `${run.lock}, ` : ''}${latest.clock}: ${latest.actor} ${latest.action}. ${owner}${ended}`;
+    return `${shown.length > 1 ? `${run.name}, ` : ''}${latest.clock}: ${latest.actor} ${latest.action}. ${state}${ended}`;
   });
   if (divergence >= 0 && divergence < current) texts.push(`The runs differ from step ${divergence + 1}.`);
   return [`Step ${current} of ${rows.length}.`, ...texts].join(' ');
@@ -110,14 +113,14 @@ function targetRow({ shown, rows, current }, target) {
   return row !== current && row >= 1 && row <= rows.length ? row : undefined;
 }
 
-// listOtherLocks offers the other locks on which the same race or schedule was run.
-function listOtherLocks({ shown: [run, other] }) {
-  const others = runs.filter(candidate => candidate !== run && candidate.race === run.race && candidate.schedule === run.schedule);
-  byID('compare').replaceChildren(new Option('no other lock', ''),
-    ...others.map(candidate => new Option(candidate.lock, candidate.element.id, false, candidate === other)));
+// listComparisons offers the other locks with the same race or schedule, or the other handlers in the same case.
+function listComparisons({ shown: [run, other] }) {
+  const others = runs.filter(candidate => candidate !== run && ['race', 'schedule', 'case'].every(key => candidate[key] === run[key]));
+  byID('compare').replaceChildren(new Option(run.handler ? 'no other handler' : 'no other lock', ''),
+    ...others.map(candidate => new Option(candidate.name, candidate.element.id, false, candidate === other)));
 }
 
-const addressOf = ([run, other]) => run.element.id + (other ? `&beside=${other.element.id.split('lock=')[1]}` : '');
+const addressOf = ([run, other]) => run.element.id + (other ? `&beside=${other.element.id.split('=').at(-1)}` : '');
 
 // navigate shows another view. It adds no entry to the browser's history, so that Back leaves the run.
 function navigate({ shown, current }) {
@@ -149,8 +152,13 @@ byID('compare').addEventListener('change', event => {
 });
 addEventListener('hashchange', () => { // after a click on a link
   render();
-  if (location.hash === '#races') byID('races').querySelector('h2').focus();
-  else document.querySelector('.highlight:not([hidden]), .run:not([hidden]) h2')?.focus();
+  if (sections.includes(location.hash.slice(1))) {
+    const section = byID(location.hash.slice(1));
+    section.scrollIntoView(); // render may have moved it
+    section.querySelector('h2').focus();
+  } else {
+    document.querySelector('.highlight:not([hidden]), .run:not([hidden]) h2')?.focus();
+  }
 });
 byID('runs').append(...document.querySelectorAll('#others .run'));
 for (const list of document.querySelectorAll('.run details')) list.open = false; // it shows how the run ends

@@ -238,10 +238,10 @@ func TestAllRunsAreVisibleWithoutJavaScript(t *testing.T) {
 	c.call("Emulation.setScriptExecutionDisabled", object{"value": true}, nil)
 	c.open(file, "")
 	for _, part := range []string{"h2", "p", "svg", "table"} {
-		require.Equal(t, len(page.Runs()), run[int](c, `[...document.querySelectorAll('.run')].filter(run => run.querySelector(%q).checkVisibility()).length`, part), part)
+		require.Equal(t, len(page.Runs())+shopCells, run[int](c, `[...document.querySelectorAll('.run')].filter(run => run.querySelector(%q).checkVisibility()).length`, part), part)
 	}
 	require.False(t, run[bool](c, `document.getElementById('controls').checkVisibility()`), "the buttons need JavaScript")
-	links := run[[]string](c, `[...document.querySelectorAll('#races a, #highlights .number')].map(link => decodeURIComponent(link.hash.slice(1)))`)
+	links := run[[]string](c, `[...document.querySelectorAll('#races a, #shop a, #highlights .number')].map(link => decodeURIComponent(link.hash.slice(1)))`)
 	ids := run[[]string](c, `[...document.querySelectorAll('.run, .highlight')].map(element => decodeURIComponent(element.id))`)
 	for _, link := range links {
 		require.True(t, slices.Contains(ids, link), "a link leads nowhere: %s", link)

@@ -9,13 +9,14 @@ import (
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
 
-// Lab runs everything that the lab can show: every race on every lock, and an exploration of each lock on one
-// server.
+// Lab runs everything that the lab can show: every race on every lock, an exploration of each lock on one
+// server, and every handler of the shop in every situation.
 func Lab(t *testing.T) Page {
 	var p Page
 	for _, table := range []struct {
@@ -36,6 +37,7 @@ func Lab(t *testing.T) Page {
 	}
 	p.Highlights = p.lessonHighlights()
 	p.Games = Games(t)
+	p.shop = exploreShop(t, shopcheck.Handlers(), shopcheck.Situations())
 	return p
 }
 

@@ -6,20 +6,23 @@ const byID = id => document.getElementById(id);
 
 const runs = [...document.querySelectorAll('.run')].map(readRun);
 const highlights = [...document.querySelectorAll('.highlight')];
-const parameterNames = ['race', 'schedule', 'lock', 'beside', 'step'];
+const parameterNames = ['race', 'schedule', 'lock', 'case', 'handler', 'beside', 'step'];
+const sections = ['races', 'shop'].filter(byID); // of the start page
 
 // readRun reads a run from the page. The rows of its table are its steps.
 function readRun(element) {
+  const parameters = parseParameters(element.id), name = parameters.lock ?? parameters.handler;
   const svg = element.querySelector('svg');
   const groups = [...svg.querySelectorAll('.step')];
   const positions = groups.map(group => group.transform.baseVal[0].matrix.f);
   const steps = [...element.querySelectorAll('tbody tr')].map((row, i) => {
-    const [, clock, actor, action, owner] = [...row.cells].map(cell => cell.textContent.trim());
+    const [, clock, actor, action, state] = [...row.cells].map(cell => cell.textContent.trim());
+    const owner = parameters.handler ? undefined : state; // the shop has no such column
     return { row, group: groups[i], y: positions[i], seconds: parseFloat(clock), clock, actor, action, owner };
   });
   const broken = element.querySelector('h2 .BROKEN') !== null;
   const notes = [...element.querySelectorAll('.source [data-step]')].map(note => ({ note, step: note.dataset.step - 1 }));
-  return { ...parseParameters(element.id), element, svg, steps, notes, broken, height: svg.viewBox.baseVal.height };
+  return { ...parameters, name, element, svg, steps, notes, broken, height: svg.viewBox.baseVal.height };
 }
 
 function parseParameters(fragment) {
@@ -34,18 +37,21 @@ function parseParameters(fragment) {
 // highlight, if there is one; otherwise the result is empty. An invalid fragment throws an error that says
 // what is wrong.
 function parseView(fragment) {
-  if (fragment === '' || fragment === 'races') fragment = highlights[0]?.id ?? '';
+  if (fragment === '' || sections.includes(fragment)) fragment = highlights[0]?.id ?? '';
   if (fragment === '') return {};
   let parameters;
   try { parameters = parseParameters(fragment); } catch { throw Error(`it cannot be decoded: ${fragment}`); }
   const unknown = Object.keys(parameters).find(name => !parameterNames.includes(name));
   if (unknown !== undefined) throw Error(`“${unknown}” is not a parameter; the parameters are ${parameterNames.join(', ')}`);
   if (Object.keys(parameters).length < fragment.split('&').length) throw Error('a parameter occurs twice');
-  const { race, schedule, lock, beside, step } = parameters;
+  const { race, schedule, lock, handler, beside, step } = parameters;
   if (race !== undefined && schedule !== undefined) throw Error('it contains both a race and a schedule');
-  const shown = [findRun(race, schedule, lock)];
-  if (beside === lock) throw Error(`${lock} cannot be compared with itself`);
-  if (beside !== undefined) shown.push(findRun(race, schedule, beside));
+  const inShop = 'case' in parameters || 'handler' in parameters;
+  if (inShop && (race ?? schedule ?? lock) !== undefined) throw Error('a run of the shop has no race, schedule or lock');
+  const find = name => inShop ? findShopRun(parameters.case, name) : findRun(race, schedule, name);
+  const shown = [find(lock ?? handler)];
+  if (beside === shown[0].name) throw Error(`${beside} cannot be compared with itself`);
+  if (beside !== undefined) shown.push(find(beside));
   const rows = mergeSteps(shown), current = step === undefined ? rows.length : Number(step);
   if (!(Number.isInteger(current) && current >= 1 && current <= rows.length)) throw Error(`there is no step “${step}”; the steps are 1 to ${rows.length}`);
   return { shown, rows, current };
@@ -54,7 +60,7 @@ function parseView(fragment) {
 // findRun returns the run of a race or of a schedule on a lock, or throws an error.
 function findRun(race, schedule, lock) {
   const candidates = runs.filter(run => schedule === undefined ? run.race === race : run.schedule === schedule);
-  const found = candidates.find(run => run.lock === lock);
+  const found = candidates.find(run => !run.handler && run.lock === lock);
   if (found) return found;
   if (race === undefined && schedule === undefined) throw Error('it contains neither a race nor a schedule');
   if (lock === undefined) throw Error('it contains no lock');
@@ -76,8 +82,10 @@ function mergeSteps(shown) {
 }
 
 // findDivergence returns the index of the first row after which two runs differ: in the owner of the lock, or
-// because only one breaks its promise. It returns -1 if there is none.
+// because only one breaks its promise. It returns -1 if there is none, and in the shop, where each handler has its
+// own schedule.
 function findDivergence({ shown, rows }) {
+  if (shown[0].handler) return -1;
   const owners = shown.map(() => '–');
   return rows.findIndex(row => {
     const breaks = row.map((i, side) => {

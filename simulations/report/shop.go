@@ -1,0 +1,89 @@
+package report
+
+import (
+	"fmt"
+	"html/template"
+	"strings"
+	"testing"
+
+	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/picture"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
+)
+
+// shopRun is one cell of the shop's table: the simplest run that damages the data, or else an example.
+type shopRun struct {
+	appcheck.Result
+	Handler   shopcheck.Handler
+	Situation shopcheck.Situation
+	Err       error // why there is no verdict
+	Picture   picture.Picture
+	Functions []shopFunction
+}
+
+// exploreShop returns a row for each handler, with a run for each situation.
+func exploreShop(t *testing.T, handlers []shopcheck.Handler, situations []shopcheck.Situation) [][]shopRun {
+	rows := make([][]shopRun, len(handlers))
+	for i, h := range handlers {
+		source := handlerSource(h)
+		for _, s := range situations {
+			r := shopRun{Handler: h, Situation: s}
+			r.Result, r.Err = shopcheck.Explore(t, h, s)
+			r.Picture = picture.OfApplication(r.Trace)
+			notes := notesOf(r.Picture.Rows)
+			for _, f := range source {
+				r.Functions = append(r.Functions, shopFunction{f.withNotes(notes[f.File]), f.Calls})
+			}
+			rows[i] = append(rows[i], r)
+		}
+	}
+	return rows
+}
+
+// Verdict says whether the handler keeps the data right.
+func (r shopRun) Verdict() verdict.Verdict {
+	switch {
+	case r.Err != nil:
+		return verdict.NotJudged
+	case r.Failure != "":
+		return verdict.Broken
+	}
+	return verdict.Holds
+}
+
+// Address returns the fragment of the page's URL that opens the run: "case=pause&handler=stage3".
+func (r shopRun) Address() string {
+	return "case=" + escape(r.Situation.Name) + "&handler=" + escape(r.Handler.Name)
+}
+
+// Link returns the relative URL of the run.
+func (r shopRun) Link() template.URL { return template.URL("#" + r.Address()) }
+
+// Again returns the command that repeats the run.
+func (r shopRun) Again() string { return commands.Make("shop", r.Handler.Name, r.Situation.Name) }
+
+const (
+	simplestDamage = "This is the simplest run that damages the data."
+	oneExample     = "The data is right in all %s runs. This is one of them."
+	noDamage       = "The data is right"
+)
+
+// Sentence says why the page shows this run of the cell.
+func (r shopRun) Sentence() string {
+	if r.Failure != "" {
+		return translate.Text(simplestDamage)
+	}
+	return translate.Text(fmt.Sprintf(oneExample, drawing.Thousands(r.Runs)))
+}
+
+// Outcome describes the data at the end of the run.
+func (r shopRun) Outcome() string {
+	if r.Failure != "" {
+		return "× " + strings.TrimSpace(r.Failure)
+	}
+	return "✓ " + translate.Text(noDamage)
+}
