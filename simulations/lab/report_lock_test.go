@@ -31,7 +31,7 @@ func TestReportLock(t *testing.T) {
 	require.Equal(t, "stage2_owner_token: BROKEN: owner-only", broken.Title)
 	require.Len(t, broken.Highlights, 1)
 	require.Equal(t, "schedule=AAAtBA&lock=stage2_owner_token", broken.Highlights[0].Address())
-	require.Equal(t, "Unlock", broken.Highlights[0].Runs[0].Functions()[0].Name)
+	require.Equal(t, "release", broken.Highlights[0].Runs[0].Functions()[0].Name)
 
 	holds := page("stage3_lua")
 	require.Equal(t, "stage3_lua: holds", holds.Title)
