@@ -1,0 +1,146 @@
+package shopcheck
+
+import (
+	"time"
+
+	"redislocklab/simulations/internal/appcheck"
+)
+
+const (
+	slowSale      = 3 * time.Second           // see faultRule
+	afterRecovery = time.Minute + time.Second // see crashRule
+)
+
+// Situations returns what a handler must survive, from the simplest situation to the hardest.
+func (e Exercise) Situations() []Situation {
+	all := []Situation{oneBuyer(), inTurn()}
+	if e.OnePerBuyer {
+		all = append(all, secondVisit(), doubleClick())
+	}
+	all = append(all, lastTicket(), twoTickets(), slowWork(), redisError(), crash())
+	if e.Guarded {
+		all = append(all, pause(), pauseWithStock(), stalledSale())
+	}
+	for i := range all {
+		all[i].UniqueKey = e.Guarded
+	}
+	return all
+}
+
+// FindSituation returns the situation of the exercise with that name.
+func (e Exercise) FindSituation(name string) (Situation, error) {
+	return find("RACE", name, e.Situations(), func(s Situation) string { return s.Name })
+}
+
+// timed returns bounds without preemptions, for requests whose times decide how they overlap. Handlers that poll for
+// seconds would otherwise have too many interleavings.
+func timed(limit time.Duration, kinds appcheck.Kinds) appcheck.Bounds {
+	b := Within(0, kinds)
+	b.Preemptions, b.TimeLimit = 0, limit
+	return b
+}
+
+// spaced returns requests that arrive one after the other.
+func spaced(gap time.Duration, buyers ...string) []Request {
+	requests := Requests(buyers...)
+	for i := range requests {
+		requests[i].Arrives = time.Duration(i) * gap
+	}
+	return requests
+}
+
+// oneBuyer lasts a little longer than a lease, so that a handler that waits for itself has a short timeline.
+func oneBuyer() Situation {
+	return Situation{
+		Name: "one-buyer", Title: "one buyer, and no fault",
+		Stock: 1, Requests: Requests("Ann"), MinSales: 1, Bounds: timed(12*time.Second, 0),
+	}
+}
+
+// inTurn is too short for a handler that lets its leases end instead of unlocking.
+func inTurn() Situation {
+	return Situation{
+		Name: "in-turn", Title: "3 buyers in turn, for 2 tickets",
+		Stock: 2, Requests: spaced(time.Second, "Ann", "Bob", "Cy"), MinSales: 2, Bounds: timed(2*slowSale, 0),
+	}
+}
+
+func secondVisit() Situation {
+	return Situation{
+		Name: "second-visit", Title: "a buyer comes back later",
+		Stock: 3, Requests: spaced(time.Hour, "Ann", "Ann", "Bob"), MinSales: 2, Bounds: timed(2*time.Hour+time.Minute, 0),
+	}
+}
+
+func doubleClick() Situation {
+	return Situation{
+		Name: "double-click", Title: "a buyer clicks twice",
+		Stock: 2, Requests: Requests("Ann", "Ann"), MinSales: 1, Bounds: Within(0, 0),
+	}
+}
+
+func lastTicket() Situation {
+	return Situation{
+		Name: "last-ticket", Title: "2 buyers at once, for 1 ticket",
+		Stock: 1, Requests: Requests("Ann", "Bob"), MinSales: 1, Bounds: Within(0, 0),
+	}
+}
+
+func twoTickets() Situation {
+	s := lastTicket()
+	s.Name, s.Title, s.Stock = "two-tickets", "2 buyers at once, for 2 tickets", 2
+	return s
+}
+
+// In slowWork, Bob has time to lose his patience, and Cy finds out whether Ann still has her lock.
+func slowWork() Situation {
+	const moment = 130 * time.Millisecond
+	requests := Requests("Ann", "Bob", "Cy")
+	requests[0].Works, requests[1].Arrives, requests[2].Arrives = slowSale, moment, slowSale-moment
+	return Situation{
+		Name: "slow", Title: "2 more buyers during a sale of 3s",
+		Stock: 2, Requests: requests, Bounds: timed(time.Minute, 0),
+	}
+}
+
+// In redisError, Bob arrives between Ann's read and her write.
+func redisError() Situation {
+	requests := spaced(13*time.Millisecond, "Ann", "Bob")
+	requests[0].Works = 20 * time.Millisecond
+	return Situation{
+		Name: "redis-error", Title: "a request or a reply of Redis is lost",
+		Stock: 1, Requests: requests, Bounds: timed(2*afterRecovery, appcheck.LostRequest|appcheck.LostReply),
+	}
+}
+
+// In crash, the buyer whose process survives must be served.
+func crash() Situation {
+	return Situation{
+		Name: "crash", Title: "a crash, and a buyer a minute later",
+		Stock: 2, Requests: spaced(afterRecovery, "Ann", "Bob"), MinSales: 1, Bounds: timed(afterRecovery+slowSale, appcheck.Crash),
+	}
+}
+
+func pause() Situation {
+	return Situation{
+		Name: "pause", Title: "a pause beyond the lease, with 1 ticket",
+		Stock: 1, Requests: Requests("Ann", "Bob"), Bounds: Within(1, 0),
+	}
+}
+
+func pauseWithStock() Situation {
+	s := pause()
+	s.Name, s.Title, s.Stock = "pause-two", "a pause beyond the lease, with 2 tickets", 2
+	s.Bounds.Preemptions = 1 // enough for a late write
+	return s
+}
+
+// stalledSale is the pause for a lease that is not a TTL, such as a deadline in the value of a key.
+func stalledSale() Situation {
+	requests := spaced(afterRecovery, "Ann", "Bob")
+	requests[0].Works = afterRecovery + time.Second
+	return Situation{
+		Name: "stall", Title: "a write that is a minute late",
+		Stock: 1, Requests: requests, Bounds: timed(2*afterRecovery, 0),
+	}
+}
