@@ -16,6 +16,9 @@ const manual = "simulations/docs/judge-your-lock.md"
 
 // entrypoint returns the name of the function through which the judge gets the lock: "Subject", or the constructor.
 func (p *packages) entrypoint(constructor string) (string, error) {
+	if constructor == handlerFunction {
+		return constructor, nil
+	}
 	locks, err := p.Import(locksPackage)
 	if err != nil {
 		return "", err

@@ -7,7 +7,7 @@
 //   - entrypoint.go finds the function New or Subject.
 //   - state.go finds the package variables that can differ between processes.
 //   - rebuild.go writes a package for one process, with reinit.go, stand_in.go, paths.go and source.go.
-//   - program.go writes and builds the program.
+//   - program.go writes and builds the program; handler.go has its test for a handler of the ticket shop.
 //   - together.go builds one program for several locks.
 //
 // The rebuilt packages call package standin.
@@ -30,7 +30,7 @@ type Lock struct {
 	Folder string            // in this repository or anywhere
 	Files  map[string][]byte // replace the folder's Go files and scripts; nil: use those
 
-	Constructor string // the function that returns a lock; "": New, or Subject
+	Constructor string // the function that returns a lock; "": New, or Subject; "Buy": a handler of the ticket shop
 }
 
 // Refusal is the error for a lock that cannot be judged.

@@ -83,6 +83,7 @@ import "redislocklab/simulations/userlock"
 IMPORTS
 var _ redis.UniversalClient
 var _ locks.Subject
+var _ contract.Errors
 
 func main() { testing.Main(regexp.MatchString, []testing.InternalTest{LIST}, nil, nil) }
 TESTS`)
@@ -98,18 +99,15 @@ TESTS`)
 
 // source returns a test that passes the lock, as each process has it, to the judge.
 func (p *part) source() (imports, test string) {
+	if p.entrypoint == handlerFunction {
+		return p.handlerSource()
+	}
 	list, sharedErrors := "", ""
 	for _, process := range []byte(processes) {
 		lock := p.lock.importName(process)
-		begin, errors := "", ""
-		for _, c := range p.rebuilt {
-			if c.perProcess {
-				begin += c.importName(process) + ".JudgedBegin(); "
-			}
-			if c.perProcess || c == p.lock {
-				imports += fmt.Sprintf("import %s %q\n", c.importName(process), c.path(process))
-			}
-		}
+		moreImports, begin := p.processSource(process)
+		imports += moreImports
+		errors := ""
 		for _, name := range p.exportedErrors() {
 			errors += fmt.Sprintf("%s: %s.Err%s, ", name, lock, name)
 			sharedErrors += fmt.Sprintf("\t%s.Err%s = %s.Err%s\n", lock, name, p.lock.importName(processes[0]), name)
@@ -131,6 +129,19 @@ ERRORS
 LIST	})
 }
 `)
+}
+
+// processSource returns the imports of one process, and the statements that initialize its packages again.
+func (p *part) processSource(process byte) (imports, begin string) {
+	for _, c := range p.rebuilt {
+		if c.perProcess {
+			begin += c.importName(process) + ".JudgedBegin(); "
+		}
+		if c.perProcess || c == p.lock {
+			imports += fmt.Sprintf("import %s %q\n", c.importName(process), c.path(process))
+		}
+	}
+	return imports, begin
 }
 
 // clientType returns the type of the client that the program passes to a constructor.

@@ -27,6 +27,7 @@ func IsChild() bool { return os.Getenv(requestVariable) != "" }
 // request is what the parent process asks of the child.
 type request struct {
 	Lock
+	Language  string // of the parent's output
 	Results   string // the file for the results
 	Remaining int    // judge only the last steps, this number of them; 0: all
 	Play      string // play the game instead, at a "terminal" or over a "pipe"
@@ -111,24 +112,32 @@ func Main() {
 	testing.Main(all, []testing.InternalTest{{Name: childTest, F: func(t *testing.T) { (&session{t: t}).run() }}}, nil, nil)
 }
 
-// run executes the request, and ends the process. It returns only if the request names another test.
-func (s *session) run() {
+// begin reads the request and prepares the process. It returns false if the request names another test.
+func (s *session) begin() bool {
 	if err := json.Unmarshal([]byte(os.Getenv(requestVariable)), &s.request); err != nil {
 		s.t.Fatal(err)
 	}
 	if s.Test != "" && s.Test != s.t.Name() { // a test runs together with its subtests
-		return
+		return false
 	}
 	for _, name := range []string{requestVariable, standin.PatienceVariable} { // not for the programs that the lock starts
 		os.Unsetenv(name)
+	}
+	redis.SetLogger(noLog{})
+	debug.SetMaxStack(64 << 20) // ends an endless recursion early
+	return true
+}
+
+// run executes the request, and ends the process. It returns only if the request names another test.
+func (s *session) run() {
+	if !s.begin() {
+		return
 	}
 	if s.Program != "" {
 		s.program = external.New(s.Program, s.Dir)
 		s.subject, s.realTime = s.program.Subject(), s.program.RealTime()
 	}
 	s.subject.Name = s.name()
-	redis.SetLogger(noLog{})
-	debug.SetMaxStack(64 << 20) // ends an endless recursion early
 	switch {
 	case s.Play != "":
 		os.Exit(gameExit + int(s.playGame()))

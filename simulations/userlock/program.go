@@ -15,6 +15,7 @@ import (
 
 	"redislocklab/simulations/foreign"
 	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/translate"
 )
 
 // program is a lock that was built together with the judge. Each start is a child process.
@@ -70,6 +71,7 @@ func refused(err error) (Judged, error) {
 // command prepares a child process for the request.
 func (p *program) command(ctx context.Context, r request) (*exec.Cmd, error) {
 	r.Files = nil // they are built in
+	r.Language = translate.Language()
 	r.Dir = cmp.Or(r.Dir, p.lock.Root)
 	text, err := json.Marshal(r)
 	if err != nil {

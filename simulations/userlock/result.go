@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -158,9 +159,13 @@ func (f *Finding) render() {
 // Files are the contents of a package's files, by name.
 type Files map[string][]byte
 
-// Todo returns the line of lock.go that is marked as the place to change, or 0.
+// Todo returns the line of lock.go, or else of handler.go, that is marked as the place to change, or 0.
 func (f Files) Todo() int {
-	before, _, marked := bytes.Cut(f["lock.go"], []byte("// TODO"))
+	text, isLock := f["lock.go"]
+	if !isLock {
+		text = f[shopcheck.HandlerFile]
+	}
+	before, _, marked := bytes.Cut(text, []byte("// TODO"))
 	if !marked {
 		return 0
 	}

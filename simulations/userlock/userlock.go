@@ -1,7 +1,8 @@
 // Package userlock judges a lock in any folder. The lock runs in a child process, because it may panic,
 // exit or never return. Start with Lock.Run in this file. In the parent, program.go builds and starts the
 // child, result.go has what it returns, and crash.go explains how it ended if the lock ended it. In the
-// child, child.go receives the request, and steps.go, all_steps.go and find_key.go judge the lock.
+// child, child.go receives the request, and steps.go, all_steps.go and find_key.go judge the lock. handler.go
+// judges an exercise of the ticket shop instead.
 package userlock
 
 import (
@@ -27,7 +28,7 @@ type Lock struct {
 	Schedule string        // replay only this schedule
 	Offline  bool          // do not use the server of REDIS_URL
 
-	Constructor string // the function that returns a lock; "": New, or Subject
+	Constructor string // the function that returns a lock; "": New, or Subject; "Buy": a handler of the ticket shop
 	Test        string // the name of the test of this program that calls Judge, for a lock that cannot be built separately
 
 	Files     Files         // replace the Go files and scripts in the folder; nil: use those

@@ -1,0 +1,65 @@
+package userlock
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
+)
+
+// JudgeHandler is Judge for an exercise of the ticket shop. Only the program that package foreign builds calls it. Each
+// element of processes initializes the package of one process, and returns its function Buy.
+func JudgeHandler(t *testing.T, processes []func() any) {
+	s := &session{t: t}
+	if !s.begin() {
+		return
+	}
+	translate.Use(s.Language) // the database describes its steps while it runs
+	steps, err := s.handlerSteps(func(process int) any {
+		standin.Heart.Add(1)
+		return processes[process]()
+	})
+	if err != nil {
+		s.report(Finding{Verdict: verdict.NotJudged, Reason: err.Error()})
+	}
+	s.judge(steps, true)
+	os.Exit(1) // see session.run
+}
+
+// handlerSteps returns a step for each situation of the request.
+func (s *session) handlerSteps(start func(process int) any) (steps []step, err error) {
+	exercise, _ := shopcheck.ExerciseIn(s.Folder)
+	handler, err := exercise.Handler(start)
+	if err != nil {
+		return nil, err
+	}
+	situations, schedule, err := exercise.Select(s.Race, s.Schedule)
+	if err != nil {
+		return nil, err
+	}
+	for _, situation := range situations {
+		steps = append(steps, step{Finding{Step: situation.Name}, func(f Finding) Finding {
+			return f.withSales(exercise.Check(s.t, handler, situation, schedule))
+		}})
+	}
+	return steps, nil
+}
+
+// withSales returns the finding with the result of a situation. Its message is the timeline, if there is one.
+func (f Finding) withSales(result appcheck.Result, err error) Finding {
+	if err != nil {
+		f.Verdict, f.Reason = verdict.NotJudged, err.Error()
+		return f
+	}
+	report := verdict.Report{Verdict: verdict.Holds, Schedule: result.Schedule, Schedules: result.Runs}
+	if result.Failure != "" {
+		report.Verdict, report.Violation.Text = verdict.Broken, strings.TrimSpace(result.Failure)
+	}
+	f.Message = shopcheck.Timeline(result)
+	return f.with(report)
+}
