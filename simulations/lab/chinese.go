@@ -118,7 +118,7 @@ var _ = translate.Add(translate.Table{
 	"Your lock is as good as the answer: no race shows a difference.": "你的锁和答案一样好：所有故障场景的结果相同。",
 	"Your lock does not pass the exercise yet: %s shows why.":         "你的锁还没有通过练习，原因见 $1",
 	"Stage %s holds in %s, and your lock does not: %s":                "第 $1 阶段的锁能通过 $2，你的锁不能：$3",
-	"yours":         "你的锁",
+	"yours":         "你的代码",
 	"an answer":     "答案",
 	"exercise":      "练习",
 	"first failure": "第一个失败的步骤",
@@ -130,6 +130,19 @@ var _ = translate.Add(translate.Table{
 	"kept: %s":                          "已保留：$1",
 	"%s is the starter again. Next: %s": "$1 已恢复为起始代码。下一步：$2",
 	"waiting for a change (Ctrl-C ends this)": "等待文件修改（Ctrl-C 退出）",
+
+	// Exercises of the shop.
+	shopHeading:      "售票服务：正确地使用锁",
+	handlerUntouched: "这是正常的，因为你还没有修改代码。要修改的地方标有 TODO：$1 第 $2 行。",
+	handlerDone:      "完成。在以上场景里数据都正确，每次运行最多有一次故障、两次抢占。",
+	pauseNotTried:    "没有尝试：进程暂停到锁过期。练习 14 会加上这种故障。",
+	failoverNotTried: "没有尝试：Redis 主从切换、数据库报错。",
+	handlerSame:      "除了注释，你的代码和答案相同。",
+	handlerAsGood:    "你的代码和答案一样，通过了所有检查。",
+	handlerFails:     "你的代码还没有通过练习，原因见 $1",
+
+	"Your handler has printed:": "你的代码输出了：",
+	"ended":                     "中止",
 
 	// The judge.
 	"Methods: %s. Key: %s": "方法：$1。key：$2",

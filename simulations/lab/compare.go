@@ -46,6 +46,9 @@ func (l *Lab) compare(args []string) error {
 			diff += fmt.Sprintf("--- %s: %s\n+++ %s\n", translate.Text("yours"), name, translate.Text(answerName(e))) + strings.Join(change, "")
 		}
 	}
+	if diff == "" && inShop(e) {
+		return l.print(handlerSame + "\n")
+	}
 	if diff == "" {
 		return l.print("Your lock is the same as the answer, except for comments.\n" + l.pointToStage(e))
 	}
@@ -81,7 +84,12 @@ func (l *Lab) compareQuality(e workshop.Exercise, files userlock.Files) (string,
 	ctx, stop := interruptible()
 	defer stop()
 	judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{Files: files})
-	if err != nil || !judged.Done() {
+	switch passes := err == nil && judged.Done(); {
+	case inShop(e) && passes:
+		return "\n" + handlerAsGood + "\n", nil
+	case inShop(e):
+		return "\n" + fmt.Sprintf(handlerFails, "`"+exerciseCommand(e)+"`") + "\n", err
+	case !passes:
 		return fmt.Sprintf("\nYour lock does not pass the exercise yet: `%s` shows why.\n", exerciseCommand(e)), err
 	}
 	answer, err := simulations.FindSubject(e.Answer, simulations.Stages())

@@ -9,13 +9,14 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
 )
 
-// exercise judges the reader's lock: args are the number of the exercise, and a race or a schedule if only
+// exercise judges the reader's code: args are the number of the exercise, and a race or a schedule if only
 // that is to run.
 func (l *Lab) exercise(args []string) error {
 	e, err := workshop.Find(args[0])
@@ -23,15 +24,13 @@ func (l *Lab) exercise(args []string) error {
 		return err
 	}
 	var request workshop.Request
-	switch run := args[1]; {
-	case run == "":
-	case commands.IsSchedule(run):
+	if run := args[1]; commands.IsSchedule(run) {
 		request.Schedule = run
-	default:
+	} else {
 		request.Race = run
-		if _, err := simulations.FindScenario(run, simulations.Scenarios()); err != nil {
-			return err
-		}
+	}
+	if err := checkRequest(e, request); err != nil {
+		return err
 	}
 	ctx, stop := interruptible()
 	defer stop()
@@ -46,6 +45,16 @@ func (l *Lab) exercise(args []string) error {
 		return exitStatus(1)
 	}
 	return nil
+}
+
+// checkRequest returns an error if the request names a race or a situation that the exercise does not have.
+func checkRequest(e workshop.Exercise, request workshop.Request) (err error) {
+	if exercise, found := shopcheck.ExerciseIn(e.Folder); found {
+		_, _, err = exercise.Select(request.Race, request.Schedule)
+	} else if request.Race != "" {
+		_, err = simulations.FindScenario(request.Race, simulations.Scenarios())
+	}
+	return err
 }
 
 // watch judges an exercise now and after every change of its files, until Ctrl-C: args are its number.

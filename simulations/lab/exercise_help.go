@@ -39,7 +39,7 @@ func (l *Lab) hint(args []string) error {
 func (l *Lab) progress([]string) error {
 	ctx, stop := interruptible()
 	defer stop()
-	next := ""
+	next, nextOptional := "", ""
 	fmt.Fprintln(l.Out, strings.Repeat(" ", 11)+drawing.Pad(49, translate.Text("exercise"))+translate.Text("first failure"))
 	type result struct {
 		userlock.Judged
@@ -62,20 +62,27 @@ func (l *Lab) progress([]string) error {
 		} else if judged.error != nil {
 			return judged.error
 		}
-		if e.Number == len(simulations.Stages())+1 {
+		switch e.Number {
+		case len(simulations.Stages()) + 1:
 			fmt.Fprint(l.Out, "\nOptional: find and fix mistakes in published locks\n\n")
+		case len(workshop.Exercises()) + 1:
+			fmt.Fprint(l.Out, "\n"+translate.Text(shopHeading)+"\n\n")
 		}
-		state := "done"
-		if !judged.Done() {
-			state = "open"
-			next = cmp.Or(next, commands.Make("exercise", fmt.Sprint(e.Number)))
+		state := "open"
+		switch {
+		case judged.Done():
+			state = "done"
+		case e.Number > len(simulations.Stages()) && !inShop(e):
+			nextOptional = cmp.Or(nextOptional, exerciseCommand(e))
+		default:
+			next = cmp.Or(next, exerciseCommand(e))
 		}
-		line := fmt.Sprintf("  %s  %d  %s%s", drawing.Pad(4, translate.Text(state)), e.Number, drawing.Pad(49, translate.Text(e.Title)), translate.Text(failedStep(judged.Judged)))
+		line := fmt.Sprintf("  %s %2d  %s%s", drawing.Pad(4, translate.Text(state)), e.Number, drawing.Pad(49, translate.Text(e.Title)), translate.Text(failedStep(judged.Judged)))
 		fmt.Fprintln(l.Out, strings.TrimRight(line, " "))
 		showBusy()
 	}
 	fmt.Fprintln(l.Out, "\n"+translate.Text("This computer can build and test locks, so it is ready."))
-	_, err := fmt.Fprintf(l.Out, "\nNext: %s\n", cmp.Or(next, commands.Make("matrix")))
+	_, err := fmt.Fprintf(l.Out, "\nNext: %s\n", cmp.Or(next, nextOptional, commands.Make("matrix")))
 	return err
 }
 
@@ -86,7 +93,7 @@ func failedStep(j userlock.Judged) string {
 		return "does not compile"
 	case j.Crash != "":
 		return "ends the process"
-	case j.Reason != "":
+	case j.Reason != "", last.Step == "":
 		return "not judged"
 	case j.Done():
 		return ""
@@ -110,6 +117,6 @@ func (l *Lab) reset(args []string) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(l.Out, "%s is the starter again. Next: %s\n", l.path(e.Folder+"/lock.go"), commands.Make("exercise", fmt.Sprint(e.Number)))
+	_, err = fmt.Fprintf(l.Out, "%s is the starter again. Next: %s\n", l.editedFile(e), commands.Make("exercise", fmt.Sprint(e.Number)))
 	return err
 }

@@ -24,10 +24,11 @@ func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j us
 	}
 	var text strings.Builder
 	fmt.Fprintf(&text, "# Exercise %d: %s\n\n", e.Number, e.Title)
-	text.WriteString(markdown.Fence("text", firstLines(stepList(j), 99)))
-	if strings.TrimSpace(j.Printed) != "" {
-		text.WriteString("\nYour lock has printed:\n\n" + markdown.Fence("text", firstLines(j.Printed, 10)))
+	if inShop(e) {
+		return markdown.Render(text.String()+l.handlerResult(e, request, j), colours)
 	}
+	text.WriteString(markdown.Fence("text", firstLines(stepList(j), 99)))
+	text.WriteString(printed("Your lock has printed:", j))
 	switch {
 	case j.Reason != "":
 		text.WriteString("\nThe judge has no result: " + j.Reason + ".\n")
@@ -48,6 +49,14 @@ func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j us
 	}
 	text.WriteString("\n" + l.nextStep(e, request, j))
 	return markdown.Render(text.String(), colours)
+}
+
+// printed shows the beginning of what the reader's code has printed, if anything.
+func printed(heading string, j userlock.Judged) string {
+	if strings.TrimSpace(j.Printed) == "" {
+		return ""
+	}
+	return "\n" + heading + "\n\n" + markdown.Fence("text", firstLines(j.Printed, 10))
 }
 
 // stepList has a line for each step.
@@ -98,7 +107,7 @@ func (l *Lab) nextStep(e workshop.Exercise, request workshop.Request, j userlock
 		return retry(e, last)
 	case e.Untouched(l.Root, j.Files) && last.Race == e.Race:
 		return fmt.Sprintf("This is expected, because you have not changed the lock yet. "+
-			"TODO marks the place to change: %s, line %d.\n\n", l.path(e.Folder+"/lock.go"), j.Files.Todo()) + retry(e, last)
+			"TODO marks the place to change: %s, line %d.\n\n", l.editedFile(e), j.Files.Todo()) + retry(e, last)
 	case last.Race == e.Race:
 		return "This is the race of the exercise, and the lock still breaks in it.\n\n" + retry(e, last)
 	case slices.Contains(e.Earlier, last.Race):
@@ -133,7 +142,12 @@ func (l *Lab) summary(e workshop.Exercise, j userlock.Judged) string {
 			text += fmt.Sprintf("In %s, your lock sends %d commands, and %s sends %d.\n\n", e.Race, f.Commands, e.Answer, answer.Trace.Commands())
 		}
 	}
-	return text + markdown.Fence("text", fmt.Sprintf("Compare: %s\nNext:    %s\n", commands.Make("compare", fmt.Sprint(e.Number)), e.Next))
+	return text + afterExercise(e)
+}
+
+// afterExercise names the commands that follow a solved exercise.
+func afterExercise(e workshop.Exercise) string {
+	return markdown.Fence("text", fmt.Sprintf("Compare: %s\nNext:    %s\n", commands.Make("compare", fmt.Sprint(e.Number)), e.Next))
 }
 
 // firstLines keeps the first n lines, and of each as much as fits the screen.

@@ -54,7 +54,7 @@ func copyLab(t *testing.T) testLab {
 		return os.WriteFile(filepath.Join(root, name), text, 0o644)
 	}))
 	lab.Root = root
-	for _, e := range workshop.Exercises() {
+	for _, e := range allExercises() {
 		kept, err := e.Reset(root)
 		require.NoError(t, err)
 		for _, file := range kept {
@@ -84,7 +84,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	story := text[strings.Index(text, "    clock"):strings.Index(text, "owner-only means")]
 	require.Contains(t, run(exitStatus(1), "exercise", "3", "gc-pause"), story, "a replay must print the same run")
 
-	for _, e := range workshop.Exercises() { // hints are printed completely
+	for _, e := range allExercises() { // hints are printed completely
 		hints, err := e.Hints(lab.Root)
 		require.NoError(t, err)
 		for i, hint := range hints {
@@ -174,7 +174,8 @@ func TestExerciseProgress(t *testing.T) {
 	require.Regexp(t, `(?m)^  open  2  store an owner token  +does not compile$`, text)
 	require.Regexp(t, `(?m)^  open  3  compare and delete atomically  +gc-pause$`, text)
 	require.Contains(t, text, "Next: make exercise2\n")
-	require.Equal(t, 8, strings.Count(text, "open")+strings.Count(text, "done"))
+	require.Regexp(t, `(?m)^  open 11  one ticket per buyer  +double-click$`, text)
+	require.Equal(t, 14, strings.Count(text, "open")+strings.Count(text, "done"))
 }
 
 // plain removes the marks that a terminal does not show.

@@ -51,16 +51,20 @@ func (l *Lab) checkExercise(ctx context.Context, e workshop.Exercise, together *
 
 // checkStarter returns an error unless the last step is the race of the exercise, and breaks its promise.
 func checkStarter(e workshop.Exercise, j userlock.Judged) error {
-	scenario, err := simulations.FindScenario(e.Race, simulations.Scenarios())
-	switch last := j.Last(); {
-	case err != nil:
-		return err
+	last := j.Last()
+	switch {
 	case j.Compiler != "":
 		return fmt.Errorf("the starter does not compile:\n%s", j.Compiler)
-	case last.Race != e.Race || last.Verdict != verdict.Broken || last.Invariant != scenario.About:
+	case last.Step != e.Race || last.Verdict != verdict.Broken:
+		return fmt.Errorf("the starter must break in %s:\n%s", e.Race, stepList(j))
+	case inShop(e): // a handler makes no promises
+		return nil
+	}
+	scenario, err := simulations.FindScenario(e.Race, simulations.Scenarios())
+	if err == nil && last.Invariant != scenario.About {
 		return fmt.Errorf("the starter must break in %s, and break %s:\n%s", e.Race, scenario.About, stepList(j))
 	}
-	return nil
+	return err
 }
 
 // checkGivenFiles returns an error if a file that the reader does not change differs from that of the stage.

@@ -74,7 +74,7 @@ func TestCommandsRefuseBadArguments(t *testing.T) {
 		"replay-lock lock ": "SCHEDULE or RACE", "play 2 A 5": "ACTORS=5",
 		"lesson": "", "lesson 6": `no stage "6": they are 1 to 5`, "lesson 1 2": "", "diff 1": "stage 1 is the first", "diff x": "no stage", "dance": "",
 		"race gc-pause ": "STAGE is missing", "race no-race 2": "no race", "race gc-pause": "STAGE is missing",
-		"exercise 9": `there is no exercise "9": they are 1 to 8`, "exercise ": "", "exercise 1 no-race": "no race \"no-race\"; RACE is one of:\n  crash-before-expire\n  misdelete\n", "exercise": "", "hint 9 ": "", "hint 1 4": "",
+		"exercise 15": `there is no exercise "15": they are 1 to 14`, "exercise ": "", "exercise 1 no-race": "no race \"no-race\"; RACE is one of:\n  crash-before-expire\n  misdelete\n", "exercise": "", "hint 15 ": "", "hint 1 4": "",
 		"hint 1 x": "", "compare 9": "", "reset 9": "", "reset": "", "watch 9": "",
 		"explore 9":          "no lock \"9\"; STAGE is a number from 1 to 5, or one of:\n  stage1_setnx\n  stage2",
 		"explore 3 0":        "ACTORS=0",

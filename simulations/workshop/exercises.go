@@ -1,6 +1,6 @@
 // Package workshop defines the exercises, and judges the locks that readers write in them. Start with the list
 // in this file. files.go reads and resets the files of an exercise, run.go judges them with package userlock,
-// and missing_unlocks.go finds a mutex that stays locked.
+// and missing_unlocks.go finds a mutex that stays locked. shop.go adds the exercises of the ticket shop.
 //
 // Each exercise is a package that no other package imports, so that the lab works while it does not compile.
 package workshop
@@ -14,7 +14,7 @@ import (
 	"redislocklab/simulations/judge"
 )
 
-// Exercise is a lock that the reader corrects.
+// Exercise is a lock that the reader corrects. In the ticket shop it is a handler, and handler.go replaces lock.go.
 type Exercise struct {
 	Number  int
 	Title   string
@@ -32,6 +32,7 @@ type Exercise struct {
 }
 
 // Exercises returns one exercise for each stage, in their order, and then those with the mistakes of the articles.
+// Each of them is a lock. Find also returns the exercises of the ticket shop, whose numbers follow.
 func Exercises() []Exercise {
 	return []Exercise{
 		{
@@ -121,10 +122,11 @@ var (
 
 // Find returns the exercise with that number.
 func Find(number string) (Exercise, error) {
-	for _, e := range Exercises() {
+	all := append(Exercises(), shopExercises()...)
+	for _, e := range all {
 		if fmt.Sprint(e.Number) == number {
 			return e, nil
 		}
 	}
-	return Exercise{}, fmt.Errorf("there is no exercise %q: they are 1 to %d", number, len(Exercises()))
+	return Exercise{}, fmt.Errorf("there is no exercise %q: they are 1 to %d", number, len(all))
 }

@@ -30,13 +30,13 @@ func (e Exercise) ReaderFiles(root string) (userlock.Files, error) {
 
 // Starter returns the files with which an exercise begins.
 func (e Exercise) Starter(root string) (userlock.Files, error) {
-	return e.withLock(root, "lock.go.starter")
+	return e.withVersion(root, ".starter")
 }
 
 // Solution returns the files of a correct answer.
 func (e Exercise) Solution(root string) (userlock.Files, error) {
 	if e.Answer == "" || e.Short {
-		return e.withLock(root, "lock.go.answer")
+		return e.withVersion(root, ".answer")
 	}
 	files, err := readFiles(filepath.Join(root, e.Answer), func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
 	for name, text := range files {
@@ -52,8 +52,8 @@ func inExercise(text []byte) []byte {
 
 var packageClause = regexp.MustCompile(`(?m)^package \w+$`)
 
-// withLock returns the given files, and as lock.go a file of the exercise's folder.
-func (e Exercise) withLock(root, lock string) (userlock.Files, error) {
+// withVersion returns the given files, and the version of the reader's file that has this suffix.
+func (e Exercise) withVersion(root, suffix string) (userlock.Files, error) {
 	files := userlock.Files{}
 	for _, name := range e.Given {
 		text, err := readText(filepath.Join(root, e.From, name))
@@ -63,7 +63,7 @@ func (e Exercise) withLock(root, lock string) (userlock.Files, error) {
 		files[name] = inExercise(text)
 	}
 	var err error
-	files["lock.go"], err = readText(e.path(root, lock))
+	files[e.file()], err = readText(e.path(root, e.file()+suffix))
 	return files, err
 }
 
@@ -102,10 +102,10 @@ func (e Exercise) Hints(root string) ([]string, error) {
 	return strings.Split(hints, "\n## "), nil
 }
 
-// Untouched reports whether lock.go is still the starter.
+// Untouched reports whether the reader's file is still the starter.
 func (e Exercise) Untouched(root string, files userlock.Files) bool {
 	starter, err := e.Starter(root)
-	return err == nil && bytes.Equal(files["lock.go"], starter["lock.go"])
+	return err == nil && bytes.Equal(files[e.file()], starter[e.file()])
 }
 
 // Reset restores the starter. It keeps the reader's files in the same folder, under names that git ignores, and

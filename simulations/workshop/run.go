@@ -49,10 +49,14 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 
 // Lock returns the lock that Run builds and judges.
 func (e Exercise) Lock(request Request) userlock.Lock {
-	return userlock.Lock{
+	lock := userlock.Lock{
 		Folder: e.Folder, Files: request.Files, Together: request.Together,
 		Race: request.Race, Schedule: request.Schedule, Checklist: e.checklist(), Patience: request.Patience,
 	}
+	if e.inShop() { // its folder tells the judge which situations to try
+		lock.Constructor, lock.Checklist = "Buy", &userlock.Checklist{}
+	}
+	return lock
 }
 
 // crashSentence says how the lock ended the run of a finding. It returns "" if the run has events: then its

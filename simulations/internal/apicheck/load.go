@@ -18,7 +18,7 @@ import (
 // architecture is fixed, so that the snapshot does not depend on the computer.
 const architecture = "amd64"
 
-var privatePath = regexp.MustCompile(`/(internal|exercise|exercise_\w+)(/|$)`)
+var privatePath = regexp.MustCompile(`/(internal|exercise\d*|exercise_\w+)(/|$)`)
 
 // isPublic reports whether users are meant to import a package.
 func isPublic(path, name string) bool {

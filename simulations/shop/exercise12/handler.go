@@ -1,0 +1,32 @@
+// Exercise 12: a sale without the lock.
+//
+// Buy asks for the lock, and sells whatever the answer is. Handle each result of TryLock.
+//   - Never oversell, and keep the stock in step with the tickets.
+//   - Return nil only if the ticket is stored. Release each lock.
+//   - Serve a buyer who comes alone, and at least one of several.
+//   - A sale can take 3 seconds, and a command to Redis can fail.
+//   - After a crash, sell again within a minute.
+package exercise
+
+import (
+	"context"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/shop"
+	lua "redislocklab/stage3_lua"
+)
+
+const ttl = 10 * time.Second
+
+// Buy handles one order, and returns nil if it has sold a ticket.
+func Buy(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order) error {
+	lock := lua.New(client, "stock")
+	taken, err := lock.TryLock(ctx, ttl)
+	// TODO: what happens in the other cases?
+	if err == nil && taken {
+		defer lock.Unlock(context.WithoutCancel(ctx))
+	}
+	return shop.Sell(ctx, db, order)
+}
