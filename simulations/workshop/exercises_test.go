@@ -17,13 +17,15 @@ import (
 )
 
 func starter(t *testing.T, number int) []byte {
-	files, err := Exercises()[number-1].Starter(root)
+	e, err := Find(fmt.Sprint(number))
 	require.NoError(t, err)
-	return files["lock.go"]
+	files, err := e.Starter(root)
+	require.NoError(t, err)
+	return files[e.file()]
 }
 
 func TestStartersDescribeTheTask(t *testing.T) {
-	for _, e := range Exercises() {
+	for _, e := range append(Exercises(), shopExercises()...) {
 		text := string(starter(t, e.Number))
 		require.Equal(t, 1, strings.Count(text, "TODO"), "one marked place: exercise %d", e.Number)
 		head, _, found := strings.Cut(text, "package exercise\n")
@@ -37,7 +39,7 @@ func TestStartersDescribeTheTask(t *testing.T) {
 		}
 		right, err := e.Solution(root)
 		require.NoError(t, err)
-		for _, file := range []string{text, string(right["lock.go"])} {
+		for _, file := range []string{text, string(right[e.file()])} {
 			formatted, err := format.Source([]byte(file))
 			require.NoError(t, err)
 			require.Equal(t, string(formatted), file, "as gofmt would have it")
@@ -47,7 +49,7 @@ func TestStartersDescribeTheTask(t *testing.T) {
 
 // A comment that is wrapped is no longer valid code.
 func TestHintsCanBeCopied(t *testing.T) {
-	for _, e := range Exercises() {
+	for _, e := range append(Exercises(), shopExercises()...) {
 		hints, err := e.Hints(root)
 		require.NoError(t, err)
 		require.Len(t, hints, 3)

@@ -11,16 +11,18 @@ const (
 	afterRecovery = time.Minute + time.Second // see crashRule
 )
 
-// Situations returns what a handler must survive, from the simplest situation to the hardest.
+// Situations returns what a handler must survive, from the simplest situation on. The pause comes before the other faults,
+// because it shows best why a long TTL is no solution.
 func (e Exercise) Situations() []Situation {
 	all := []Situation{oneBuyer(), inTurn()}
 	if e.OnePerBuyer {
 		all = append(all, secondVisit(), doubleClick())
 	}
-	all = append(all, lastTicket(), twoTickets(), slowWork(), redisError(), crash())
+	all = append(all, lastTicket(), twoTickets(), slowWork())
 	if e.Guarded {
 		all = append(all, pause(), pauseWithStock(), stalledSale())
 	}
+	all = append(all, redisError(), crash())
 	for i := range all {
 		all[i].UniqueKey = e.Guarded
 	}

@@ -1,0 +1,57 @@
+package lab
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/workshop"
+)
+
+func TestShopExerciseFromStarterToAnswer(t *testing.T) {
+	lab := copyLab(t)
+	file := filepath.Join(lab.Root, "simulations", "shop", "exercise10", "handler.go")
+	write := func(text string) { require.NoError(t, os.WriteFile(file, []byte(text), 0o644)) }
+
+	text := lab.run(exitStatus(1), "exercise", "10")
+	require.Contains(t, text, "@Transactional")
+	require.Contains(t, text, "handler.go, line 27.")
+	require.Contains(t, text, "Exercise 14 adds it.")
+	timeline := text[strings.Index(text, "  0s"):strings.Index(text, "This is expected")]
+	schedule := regexp.MustCompile(`make exercise10 SCHEDULE=(\S+)`).FindStringSubmatch(text)
+	require.NotNil(t, schedule, text)
+	require.Contains(t, lab.run(exitStatus(1), "exercise", "10", schedule[1]), timeline)
+
+	write("package exercise\n")
+	require.Contains(t, lab.run(exitStatus(1), "exercise", "10"), "the exercise needs func Buy(")
+
+	answer, err := os.ReadFile(file + ".answer")
+	require.NoError(t, err)
+	onWindows := "\ufeff" + strings.ReplaceAll(string(answer), "\n", "\r\n")
+	write(onWindows)
+	require.Equal(t, handlerSame+"\n", lab.run(nil, "compare", "10"))
+
+	write(strings.Replace(onWindows, "lock := ", "println(order.Buyer); lock := ", 1))
+	text = lab.run(nil, "exercise", "10")
+	require.Contains(t, text, "Your handler has printed:\n\n  Ann\n")
+	require.Contains(t, text, "Next:    make exercise11\n")
+	require.Contains(t, lab.run(nil, "compare", "10"), handlerAsGood)
+	require.Contains(t, lab.run(nil, "reset", "10"), "kept: simulations/shop/exercise10/handler.go.yours1\n")
+}
+
+func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
+	t.Cleanup(func() { translate.Use("") })
+	e, err := workshop.Find("9")
+	require.NoError(t, err)
+	judged := userlock.Judged{Crash: "The lock ends the process at handler.go:4, in Buy:\npanic: no"}
+	for language, want := range map[string]string{"en": "The handler ends the process", "zh": "你的代码在 handler.go:4"} {
+		translate.Use(language)
+		require.Contains(t, newLab(t).exerciseResult(e, workshop.Request{}, judged, false), want)
+	}
+}

@@ -1,0 +1,113 @@
+package workshop
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/userlock"
+)
+
+// handlerAnswer is a reader's possible answer to an exercise of the shop.
+type handlerAnswer struct {
+	exercise int
+	name     string
+	body     string // of Buy
+	failsIn  string // the situation
+	message  string // part of why it fails; "": it passes
+}
+
+// files returns a package with the body, and with the imports and variables that it uses.
+func (a handlerAnswer) files() userlock.Files {
+	guarded := ""
+	if a.exercise == 14 {
+		guarded = "Guarded"
+	}
+	code := fmt.Sprintf(`const ttl = 10 * time.Second
+		type Tx = shop.%[1]sTx
+		func Buy(ctx context.Context, client *redis.Client, db shop.%[1]sDB, order shop.Order) error { %s }
+		`, guarded, a.body)
+	if strings.Contains(code, "mu.") || strings.Contains(code, "busy.") {
+		code += "var mu sync.Mutex\nvar busy atomic.Bool\n"
+	}
+	var imports []string
+	for name, path := range map[string]string{
+		"context": "context", "errors": "errors", "os": "os", "time": "time", "sync": "sync", "atomic": "sync/atomic",
+		"rand": "math/rand/v2", "redis": "github.com/redis/go-redis/v9", "shop": "redislocklab/simulations/shop",
+		"setnx": "redislocklab/stage1_setnx", "ownertoken": "redislocklab/stage2_owner_token", "lua": "redislocklab/stage3_lua",
+		"blocking": "redislocklab/stage4_blocking", "renewal": "redislocklab/stage5_renewal",
+	} {
+		if strings.Contains(code, name+".") {
+			imports = append(imports, fmt.Sprintf("import %q\n", path))
+		}
+	}
+	slices.Sort(imports)
+	return userlock.Files{shopcheck.HandlerFile: []byte("package exercise\n" + strings.Join(imports, "") + code)}
+}
+
+func (a handlerAnswer) find(t *testing.T) Exercise {
+	e, err := Find(fmt.Sprint(a.exercise))
+	require.NoError(t, err)
+	return e
+}
+
+func TestShopAnswers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	all := slices.Concat(crashingHandlers, correctHandlers, wrongHandlers)
+	var locks []userlock.Lock
+	for _, a := range all {
+		locks = append(locks, a.find(t).Lock(Request{Files: a.files()}))
+	}
+	together, err := userlock.BuildTogether(t.Context(), root, locks)
+	require.NoError(t, err)
+	t.Cleanup(together.Remove)
+	for _, a := range all {
+		t.Run(fmt.Sprintf("exercise %d/%s", a.exercise, a.name), func(t *testing.T) {
+			t.Parallel()
+			request := Request{Files: a.files(), Together: together}
+			judged, err := a.find(t).Run(t.Context(), root, request)
+			require.NoError(t, err)
+			last := judged.Last()
+			message := judged.Compiler + judged.Crash + judged.Reason + last.Reason + last.Message
+			require.Equal(t, a.message == "", judged.Done(), "%s: %s", last.Step, message)
+			if judged.Done() {
+				return
+			}
+			require.Equal(t, a.failsIn, last.Step, message)
+			require.Contains(t, message, a.message)
+
+			if request.Schedule = last.Replay(); request.Schedule != "" {
+				again, err := a.find(t).Run(t.Context(), root, request)
+				require.NoError(t, err)
+				require.Equal(t, last.Sentence(), again.Last().Sentence(), request.Schedule)
+			}
+		})
+	}
+}
+
+// The task that make exercise9 prints is the comment of the starter, and exists in Chinese.
+func TestShopTasks(t *testing.T) {
+	for i, e := range shopcheck.Exercises() {
+		require.Equal(t, len(Exercises())+i+1, e.Number)
+		files, err := shopExercises()[i].Starter(root)
+		require.NoError(t, err)
+		comment := strings.ReplaceAll(string(files[shopcheck.HandlerFile]), "\n// ", " ")
+		texts := append(e.Rules(), e.Title, e.Task)
+		for _, text := range texts {
+			require.Contains(t, comment, text)
+		}
+		for _, s := range e.Situations() {
+			texts = append(texts, s.Title)
+		}
+		for _, text := range texts {
+			require.NotEqual(t, text, translate.InChinese(text))
+		}
+	}
+}
