@@ -134,7 +134,7 @@ var _ = translate.Add(translate.Table{
 	// Exercises of the shop.
 	shopHeading:      "售票服务：正确地使用锁",
 	handlerUntouched: "这是正常的，因为你还没有修改代码。要修改的地方标有 TODO：$1 第 $2 行。",
-	handlerDone:      "完成。在以上场景里数据都正确，每次运行最多有一次故障、两次抢占。",
+	handlerDone:      "完成。在以上场景里数据都正确，各场景的范围见 simulations/docs/exercises.zh-CN.md。",
 	pauseNotTried:    "没有尝试：进程暂停到锁过期。练习 14 会加上这种故障。",
 	failoverNotTried: "没有尝试：Redis 主从切换、数据库报错。",
 	handlerSame:      "除了注释，你的代码和答案相同。",

@@ -16,7 +16,7 @@ import (
 
 const (
 	handlerUntouched = "This is expected, because you have not changed the handler yet. TODO marks the place to change: %s, line %d."
-	handlerDone      = "Done. The data is right in these situations, with at most one fault and two preemptions in a run."
+	handlerDone      = "Done. The data is right in these situations. Their bounds are in simulations/docs/exercises.md."
 	pauseNotTried    = "Not tried: a pause beyond the lease. Exercise 14 adds it."
 	failoverNotTried = "Not tried: a failover of Redis, and errors of the database."
 	handlerSame      = "Your handler is the same as the answer, except for comments."

@@ -88,12 +88,13 @@ var wrongHandlers = []handlerAnswer{
 	{13, "unlocks in between", "{" + stage5Lock + checkBuyer + "lock.Unlock(ctx) }\n" + stage5Lock + sell, "double-click", twoForAnn},
 	{13, "locks the same *Lock twice", stage5Lock + checkBuyer + "err := lock.Lock(ctx, ttl)" + orReturn + sell, "one-buyer", "0 of 1 requests"},
 	{13, "waits for its own lease to end", "{" + stage4Lock + "}\n" + checkBuyer + stage4Lock + sell, "in-turn", "has not ended"},
-	{14, "has a longer TTL", swap(stage5Lock, "ttl", "time.Minute") + plainSale, "pause", oversold},
-	{14, "has a TTL of a day", swap(stage5Lock, "ttl", "24*time.Hour") + plainSale, "pause", oversold},
-	{14, "checks the context", stage5Lock + "ctx = lock.Context()\n" + readStock + inTx("err = ctx.Err()"+orReturn+writeSale), "pause", oversold},
+	{14, "has a longer TTL", swap(stage5Lock, "ttl", "time.Minute") + plainSale, "long-pause", oversold},
+	{14, "has a TTL of a day", swap(stage5Lock, "ttl", "24*time.Hour") + plainSale, "long-pause", oversold},
+	{14, "checks the context", stage5Lock + "ctx = lock.Context()\n" + readStock + inTx("err = ctx.Err()"+orReturn+writeSale), "long-pause", oversold},
 	{14, "has no TTL", lockWithoutTTL + plainSale, "crash", "0 of 2 requests"},
 	{14, "has a deadline instead of a TTL", lockWithDeadline + plainSale, "stall", oversold},
-	{14, "fences only writes", "return shop.SellWithTokenOnWrites(ctx, client, db, order)", "pause", oversold},
+	{14, "fences only writes", "return shop.SellWithTokenOnWrites(ctx, client, db, order)", "long-pause", oversold},
+	{14, "guards only the last ticket", stage5Lock + readStock + inTx("if stock == 1 {"+decrement+addTicket+"}\n"+writeSale), "pause-two", "from 2 to 1"},
 	{14, "has no transaction", "tx := db\n" + decrement + addTicket, "second-visit", "the stock went"},
 }
 

@@ -123,17 +123,20 @@ func crash() Situation {
 	}
 }
 
+// In pause, one preemption lets the old holder write between the read and the write of the new one.
 func pause() Situation {
+	bounds := Within(1, 0)
+	bounds.Preemptions = 1
 	return Situation{
-		Name: "pause", Title: "a pause beyond the lease, with 1 ticket",
-		Stock: 1, Requests: Requests("Ann", "Bob"), Bounds: Within(1, 0),
+		Name: "long-pause", Title: "a pause beyond the lease, with 1 ticket",
+		Stock: 1, Requests: Requests("Ann", "Bob"), Bounds: bounds,
 	}
 }
 
 func pauseWithStock() Situation {
 	s := pause()
 	s.Name, s.Title, s.Stock = "pause-two", "a pause beyond the lease, with 2 tickets", 2
-	s.Bounds.Preemptions = 1 // enough for a late write
+	s.Bounds.Preemptions = 0 // a late write needs none
 	return s
 }
 

@@ -31,7 +31,7 @@ func Exercises() []Exercise {
 		{Number: 11, Title: "one ticket per buyer", Task: nameTask, FailsIn: "double-click", OnePerBuyer: true},
 		{Number: 12, Title: "a sale without the lock", Task: refusalTask, FailsIn: "last-ticket"},
 		{Number: 13, Title: "a handler that waits for itself", Task: reentryTask, FailsIn: "one-buyer", OnePerBuyer: true},
-		{Number: 14, Title: "a pause beyond the lease", Task: pauseTask, FailsIn: "pause", OnePerBuyer: true, Guarded: true},
+		{Number: 14, Title: "a pause beyond the lease", Task: pauseTask, FailsIn: "long-pause", OnePerBuyer: true, Guarded: true},
 	}
 }
 
