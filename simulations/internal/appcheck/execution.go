@@ -1,13 +1,13 @@
 package appcheck
 
 import (
-	"hash/maphash"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/alicebob/miniredis/v2/server"
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/embedded"
@@ -38,13 +38,15 @@ type execution struct {
 	bounds    Bounds
 	runtime   *sim.Runtime
 	server    *embedded.Server
+	commands  *server.Server // knows which commands only read
 	recorder  *recorder
 	processes []*process
 	replicas  []*embedded.Server // see failover.go
 
-	bubble  atomic.Value // its number
-	phase   atomic.Int32
-	refusal chan error
+	bubble        atomic.Value // its number
+	testGoroutine string
+	phase         atomic.Int32
+	refusal       chan error
 
 	mu      sync.Mutex
 	client  *redis.Client // of Run.Redis
@@ -53,16 +55,20 @@ type execution struct {
 	taken       []string
 	last        *process // took the last step; nil if time has passed since
 	expiries    int
+	prolonged   int // steps "w"
 	faults      int
+	faultAt     int // how many steps the process had taken before the last fault
 	preemptions int
 	stepsAtOnce int           // since time has last passed
 	slept       time.Duration // the time that has passed without expiries
 
 	fingerprint     fingerprint
+	wakeUps         []wakeUp
 	transitions     []search.Transition[fingerprint] // after the planned steps
 	diverged        bool                             // the planned steps did not lead to the expected state
-	redundant       bool                             // the last step had a fault that does not apply to it
+	redundant       bool                             // the last step has turned out to be impossible
 	completed       bool                             // the program has ended
+	ambiguous       bool                             // two steps of one process looked the same
 	failedOuterTest bool
 }
 
@@ -114,12 +120,15 @@ const maxStepsAtOnce = 2000
 
 func (x *execution) take(step string) {
 	x.taken = append(x.taken, step)
+	x.fingerprint = mix(x.fingerprint, step)
 	if x.stepsAtOnce++; x.stepsAtOnce > maxStepsAtOnce {
-		x.refuse(busyLoop, maxStepsAtOnce)
+		x.refuse(busyLoop)
 	}
 	switch index, nth, fault := schedule.ParseStep(step); step[:1] {
 	case schedule.Tick:
 		x.expire(nth)
+	case schedule.Wait:
+		x.prolong()
 	case schedule.Failover:
 		x.failOver(nth + 1)
 	default:
@@ -134,8 +143,9 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 	}
 	if fault != sim.NoFault {
 		x.faults++
+		x.faultAt = p.StepsTaken()
 	}
-	x.last = p
+	x.last, p.delayed = p, false
 	if !p.Began() { // the start and the first step are one, if there is exactly one first step
 		p.Begin()
 		steps := p.SchedulableSteps()
@@ -156,25 +166,5 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 	}
 	if p.Paused() {
 		x.last = nil
-	}
-}
-
-// fingerprint is equal in two runs whose processes have executed the same lines at the same times. Values do not
-// count, because tokens are random. It only checks that a run repeats, and never merges states.
-type fingerprint uint64
-
-var seed = maphash.MakeSeed()
-
-func mix[T comparable](f fingerprint, value T) fingerprint {
-	return f*31 + fingerprint(maphash.Comparable(seed, value))
-}
-
-func (x *execution) updateFingerprint() {
-	x.fingerprint = mix(mix(x.fingerprint, x.runtime.Now()), x.recorder.lines)
-	for _, p := range x.processes {
-		x.fingerprint = mix(x.fingerprint, p.InCall())
-		for _, step := range p.SchedulableSteps() {
-			x.fingerprint = mix(x.fingerprint, step.Point)
-		}
 	}
 }

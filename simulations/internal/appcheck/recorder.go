@@ -65,7 +65,7 @@ func (r *recorder) NameScript(sha, name string) {
 	}
 }
 
-func (r *recorder) Endless() { r.x.refuse(busyLoop, maxStepsAtOnce) }
+func (r *recorder) Endless() { r.x.refuse(busyLoop) }
 
 // setResult sets the result of the last call of Step in a process.
 func (r *recorder) setResult(process, result string) {
@@ -111,6 +111,9 @@ func (r *recorder) withSources() trace.Trace {
 			e.Source = stepLine(e.Callers[:])
 		default:
 			e.Source = sourceLine(stacktrace.Callers(e.Callers[:]))
+		}
+		if e.Callers != nil && e.Kind != trace.Stepped {
+			e.Call = sender(stacktrace.Callers(e.Callers[:]))
 		}
 		e.Callers = nil
 	}
