@@ -117,6 +117,5 @@ func (l *Lab) reset(args []string) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(l.Out, "%s is the starter again. Next: %s\n", l.editedFile(e), commands.Make("exercise", fmt.Sprint(e.Number)))
-	return err
+	return l.print(fmt.Sprintf("`%s` is the starter again. Next: `%s`\n", l.editedFile(e), exerciseCommand(e)))
 }

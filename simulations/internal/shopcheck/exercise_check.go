@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/search"
 )
 
 // situationMark separates a schedule from its situation: "AAcBB-crash". A schedule without it is for Exercise.FailsIn.
@@ -27,6 +28,7 @@ func (e Exercise) Select(name, schedule string) (situations []Situation, steps s
 // Check explores a situation, or replays the steps if there are any. Besides the data, it checks that the handler
 // unlocks. The schedule of the result is one for Select. The error says why there is no verdict.
 func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (result appcheck.Result, err error) {
+	defer search.TuneMemory()()
 	program := s.program(h)
 	switch {
 	case s.Bounds.Faults > 0 || s.Bounds.Expiries > 0: // a lock can remain until its lease ends
