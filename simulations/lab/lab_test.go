@@ -75,7 +75,7 @@ func TestCommandsRefuseBadArguments(t *testing.T) {
 		"lesson": "", "lesson 6": `no stage "6": they are 1 to 5`, "lesson 1 2": "", "diff 1": "stage 1 is the first", "diff x": "no stage", "dance": "",
 		"race gc-pause ": "STAGE is missing", "race no-race 2": "no race", "race gc-pause": "STAGE is missing",
 		"exercise 15": `there is no exercise "15": they are 1 to 14`, "exercise ": "", "exercise 1 no-race": "no race \"no-race\"; RACE is one of:\n  crash-before-expire\n  misdelete\n", "exercise": "", "hint 15 ": "", "hint 1 4": "",
-		"hint 1 x": "", "compare 9": "", "reset 9": "", "reset": "", "watch 9": "",
+		"hint 1 x": "", "compare 15": "", "reset 15": "", "reset": "", "watch 15": "",
 		"explore 9":          "no lock \"9\"; STAGE is a number from 1 to 5, or one of:\n  stage1_setnx\n  stage2",
 		"explore 3 0":        "ACTORS=0",
 		"explore 3 5":        "ACTORS=5",
