@@ -123,20 +123,21 @@ func crash() Situation {
 	}
 }
 
-// In pause, one preemption lets the old holder write between the read and the write of the new one.
+// pause needs no preemption, because either process can continue after the expiry.
 func pause() Situation {
 	bounds := Within(1, 0)
-	bounds.Preemptions = 1
+	bounds.Preemptions = 0
 	return Situation{
 		Name: "long-pause", Title: "a pause beyond the lease, with 1 ticket",
 		Stock: 1, Requests: Requests("Ann", "Bob"), Bounds: bounds,
 	}
 }
 
+// In pauseWithStock, Ann can also resume between Bob's read and his write.
 func pauseWithStock() Situation {
 	s := pause()
 	s.Name, s.Title, s.Stock = "pause-two", "a pause beyond the lease, with 2 tickets", 2
-	s.Bounds.Preemptions = 0 // a late write needs none
+	s.Requests[1].Works = time.Millisecond
 	return s
 }
 
