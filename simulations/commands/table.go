@@ -174,7 +174,7 @@ var table = []Command{
 			Help: "run all tests and checks: minutes",
 			WithoutMake: "`gofmt -l .`, `go vet ./...`, `go tool -modfile=.ci/tools.mod staticcheck ./...`, `go mod tidy -diff`, " +
 				"`./lab.exe exercises-check`, `go test -race -short ./...`, `go test -timeout 20m ./...`, `./lab.exe docs-check`; " +
-				"in `simulations/peers`: `go vet ./...`, staticcheck, `go mod tidy -diff`, `go test ./...`",
+				"in `simulations/peers` and `simulations/shop/postgres`: `go vet ./...`, staticcheck, `go mod tidy -diff`, `go test ./...`",
 		}},
 	}, {
 		Group: "Tests", Name: "exercises-check", Endless: true,

@@ -73,20 +73,19 @@ func writeWithToken(ctx context.Context, db GuardedDB, order Order, stock int, t
 // StockKey is the key in which SellWithScript keeps the stock.
 const StockKey = "stock"
 
-var decrement = redis.NewScript(`-- decrement.lua: subtract one ticket if one is left.
+var decrement = redis.NewScript(`-- decrement.lua: subtract one ticket and return the new stock, or -1 if none is left.
 if tonumber(redis.call('GET', KEYS[1]) or 0) < 1 then
-  return 0
+  return -1
 end
-redis.call('DECR', KEYS[1])
-return 1`)
+return redis.call('DECR', KEYS[1])`)
 
 // SellWithScript keeps the stock in Redis, and needs no lock. But no transaction spans the stock and the ticket.
 func SellWithScript(ctx context.Context, client *redis.Client, db DB, order Order) error {
-	ok, err := decrement.Run(ctx, client, []string{StockKey}).Bool()
+	left, err := decrement.Run(ctx, client, []string{StockKey}).Int()
 	if err != nil {
 		return err
 	}
-	if !ok {
+	if left < 0 {
 		return ErrSoldOut
 	}
 	return db.AddTicket(ctx, order.Buyer)

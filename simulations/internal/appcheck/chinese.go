@@ -38,6 +38,7 @@ var _ = translate.Add(translate.Table{
 	"crash":                "崩溃",
 	"lost request":         "请求丢失",
 	"lost reply":           "响应丢失",
+	"failover":             "主从切换",
 	"pause":                "进程暂停",
 	"no preemption":        "没有抢占",
 	"up to 1 preemption":   "最多 1 次抢占",
