@@ -91,10 +91,11 @@ var _ = translate.Add(translate.Table{
 	"LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, RACE or SCHEDULE, PROMISES":                        "LOCK 或 PROGRAM 或 JAVA_LOCK 和 JAVA_CP, RACE 或 SCHEDULE, PROMISES",
 	"LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS, EXPIRIES, FAULTS, PROMISES, FORMAT, RULES": "LOCK 或 PROGRAM 或 JAVA_LOCK 和 JAVA_CP, ACTORS, EXPIRIES, FAULTS, PROMISES, FORMAT, RULES",
 	"LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, MOVES, ACTORS, EXPIRIES, FAULTS, PROMISES":         "LOCK 或 PROGRAM 或 JAVA_LOCK 和 JAVA_CP, MOVES, ACTORS, EXPIRIES, FAULTS, PROMISES",
-	"(not on Windows) %s":            "（不支持 Windows）$1",
-	"in `simulations/peers`: %s":     "在 `simulations/peers` 里：$1",
-	"%s; in `simulations/peers`: %s": "$1；在 `simulations/peers` 里：$2",
-	"`go test -c %s` and `%s`":       "`go test -c $1` 和 `$2`",
+	"(not on Windows) %s":        "（不支持 Windows）$1",
+	"in `simulations/peers`: %s": "在 `simulations/peers` 里：$1",
+
+	"%s; in `simulations/peers` and `simulations/shop/postgres`: %s": "$1；在 `simulations/peers` 和 `simulations/shop/postgres` 里：$2",
+	"`go test -c %s` and `%s`":                                       "`go test -c $1` 和 `$2`",
 
 	"what it does": "作用",
 	"stage":        "阶段",

@@ -105,4 +105,4 @@ func handlerOutcome(j userlock.Judged) string {
 // aboutHandler translates a sentence of package userlock, which calls all code that it judges a lock.
 func aboutHandler(sentence string) string { return lockToHandler.Replace(translate.Text(sentence)) }
 
-var lockToHandler = strings.NewReplacer("The lock", "The handler", "the lock", "the handler", "这把锁", "你的代码", "锁", "你的代码")
+var lockToHandler = strings.NewReplacer("The lock", "The handler", "the lock", "the handler", "死锁", "死锁", "互斥锁", "互斥锁", "这把锁", "你的代码", "锁", "你的代码")

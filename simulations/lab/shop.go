@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
@@ -9,6 +10,7 @@ import (
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
@@ -36,7 +38,32 @@ func (l *Lab) shop(args []string) error {
 	title := translate.Text(h.Title) + translate.Text(", ") + translate.Text(s.Title)
 	return l.print(markdown.Fence("text", fmt.Sprintf("%-7s %s\n", outcome, title)) +
 		"\n" + explanation + "\n\n" + markdown.Fence("text", shopcheck.Timeline(result)) +
+		remarks(s, result) +
 		fmt.Sprintf("\nTried: two buyers, %s.\n\nThe handler is %s in %s.\n", s.Bounds, function, l.path(file)))
+}
+
+const (
+	lockReplies   = "lock.lua replies 0 if it has acquired the lock, and otherwise the milliseconds to wait. A second number is the fencing token."
+	breaksAnyway  = "This handler needs no pause or fault to damage the data."
+	unaffected    = "This handler has nothing in Redis that the pause or fault could affect."
+	slowIsNoPause = "No expiry is injected here: the work itself takes longer than a lease."
+)
+
+// remarks explains the replies of the lock, and a run that lacks the pause or the fault of its situation.
+func remarks(s shopcheck.Situation, r appcheck.Result) (text string) {
+	if slices.ContainsFunc(r.Trace, func(e trace.Event) bool { return e.Command.Script == "lock.lua" }) {
+		text = "\n" + lockReplies + "\n"
+	}
+	undisturbed := s.Bounds.Expiries+s.Bounds.Faults > 0 && r.Schedule == strings.ToUpper(r.Schedule)
+	switch {
+	case undisturbed && r.Failure != "":
+		text += "\n" + breaksAnyway + "\n"
+	case undisturbed:
+		text += "\n" + unaffected + "\n"
+	case s.Requests[0].Works > 0:
+		text += "\n" + slowIsNoPause + "\n"
+	}
+	return text
 }
 
 func findCell(handler, situation string) (shopcheck.Handler, shopcheck.Situation, error) {

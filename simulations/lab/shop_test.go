@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/translate"
 )
 
@@ -36,4 +37,11 @@ func TestShopShowsOneCell(t *testing.T) {
 	require.Regexp(t, `(?s)holds.*crashes.*up to 1 fault \(crash\)`, lab.run(nil, "shop", "update", "crash"))
 	require.ErrorContains(t, lab.Run([]string{"shop", "stage3"}, false), "CASE must be one of: simultaneous,")
 	require.ErrorContains(t, lab.Run([]string{"shop", "x", "pause"}, false), "HANDLER must be one of: no-lock,")
+}
+
+// Readers type these names, so no package may add a translation for one of them.
+func TestNamesOfRacesAreNotTranslated(t *testing.T) {
+	for _, race := range beyond.Rows() {
+		require.Equal(t, race.Name, translate.InChinese(race.Name))
+	}
 }

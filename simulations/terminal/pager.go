@@ -44,6 +44,9 @@ func (p *Pager) Write(text []byte) (int, error) {
 func (p *Pager) writeLines(text string) error {
 	for line := range strings.Lines(text) {
 		if p.line == "" && p.Lines >= p.Rows-1 {
+			if line == "\n" { // it could be all that the next screen shows
+				continue
+			}
 			p.Pause()
 		}
 		if p.ended {

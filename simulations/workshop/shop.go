@@ -15,7 +15,7 @@ func shopExercises() (all []Exercise) {
 			Next: commands.Make("exercise", fmt.Sprint(e.Number+1)),
 		})
 	}
-	all[len(all)-1].Next = commands.Make("progress")
+	all[len(all)-1].Next = commands.Make("shop", "", "", "change")
 	return all
 }
 

@@ -24,7 +24,7 @@ const (
 	allKinds = Failover<<1 - 1
 )
 
-var kindNames = []string{"crash", "lost request", "lost reply", "pause", "failover"}
+var kindNames = []string{"crash", "lost request", "lost reply", "pause", "failover of Redis"}
 
 var kindOf = map[sim.Fault]Kinds{
 	sim.Crash: Crash, sim.CrashAfter: Crash, sim.LoseRequest: LostRequest, sim.LoseReply: LostReply, sim.PauseAfter: Pause,
@@ -36,6 +36,7 @@ const Unlimited = 1 << 30
 // Bounds limits an exploration. Start with DefaultBounds.
 type Bounds struct {
 	Expiries    int
+	Delays      int // how often processes are late by up to maxDelay while another one sleeps, without an expiry
 	Faults      int
 	Kinds       Kinds
 	Preemptions int

@@ -22,7 +22,7 @@ var _ = translate.Add(translate.Table{
 	leaksGoroutines: "超过 $1 次运行泄漏了 goroutine，会耗尽内存；请让它们在进程的 context 结束时退出",
 	blockedTest:     "测试在 $1 永久阻塞；进程只在 run.Wait 期间运行",
 	noSchedule:      "$1 不是调度序列：步骤的写法是 A、A2、Ac、B、t、f",
-	notEnabled:      "调度序列与这个测试不符：第 $1 步（$2）无法执行",
+	notEnabled:      "调度序列与这个测试不符：第 $1 步（$2）无法执行；如果修改过代码，这是正常的",
 
 	processPanics: "进程 $1 在 $2 发生 panic：$3",
 	testPanics:    "测试在 $1 发生 panic：$2",
@@ -38,7 +38,7 @@ var _ = translate.Add(translate.Table{
 	"crash":                "崩溃",
 	"lost request":         "请求丢失",
 	"lost reply":           "响应丢失",
-	"failover":             "主从切换",
+	"failover of Redis":    "主从切换",
 	"pause":                "进程暂停",
 	"no preemption":        "没有抢占",
 	"up to 1 preemption":   "最多 1 次抢占",

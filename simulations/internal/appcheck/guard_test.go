@@ -111,7 +111,12 @@ func TestSelectAfterAnExpiry(t *testing.T) {
 		}()
 		Step(ctx, "work")
 	}
-	result := explore(t, processes(watched, watched), within(1, 0))
-	require.Empty(t, result.Failure)
-	require.True(t, result.Random)
+	for range 100 { // an exploration can see the same outcome every time
+		result := explore(t, processes(watched, watched), within(1, 0))
+		require.Empty(t, result.Failure)
+		if result.Random {
+			return
+		}
+	}
+	t.Fatal("no exploration has noticed the select")
 }

@@ -19,7 +19,7 @@ const (
 	leaksGoroutines = "more than %d runs have left goroutines behind, which fills the memory; end them when the context of their process ends"
 	blockedTest     = "the test is blocked for ever at %s; the processes run only during run.Wait"
 	noSchedule      = "%s is no schedule: it has steps like A, A2, Ac, B, t and f"
-	notEnabled      = "the schedule does not fit this test: its step %d, %s, is not possible there"
+	notEnabled      = "the schedule does not fit this test: its step %d, %s, is not possible there, as expected after a change of the code"
 )
 
 // These describe a run.

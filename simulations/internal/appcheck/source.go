@@ -1,6 +1,7 @@
 package appcheck
 
 import (
+	"fmt"
 	"path"
 	"runtime"
 	"runtime/debug"
@@ -101,10 +102,11 @@ func sender(stack []stacktrace.Frame) string {
 	return ""
 }
 
-// callOfLibrary is for a command that a library sends from its own goroutine. If the process is in a call of that
-// library, it returns the user's line with this call; otherwise "".
+// callOfLibrary is for a command that a library sends from the calling goroutine. If the process has started this
+// goroutine and is in a call of that library, it returns the user's line with this call; otherwise "".
 func (p *process) callOfLibrary(command []stacktrace.Frame) string {
-	if slices.ContainsFunc(command, isUser) {
+	startedByProcess := strings.Contains(string(debug.Stack()), fmt.Sprintf(" in goroutine %s\n", p.goroutine.Load()))
+	if !startedByProcess || slices.ContainsFunc(command, isUser) {
 		return ""
 	}
 	stack := p.stack()

@@ -13,6 +13,7 @@ import (
 const (
 	maxRunSteps  = 10_000 // a process that polls fast would take minutes to reach the time limit
 	maxProlonged = 10     // a process that polls can wake up any number of times
+	maxDelay     = time.Second
 )
 
 func (x *execution) unfinished() []*process {
@@ -53,19 +54,27 @@ func (x *execution) expire(nth int) {
 		x.sleep(end)
 	}
 	x.cancelOutdated(began)
+	x.markDelayed()
+}
+
+func (x *execution) markDelayed() {
 	for _, p := range x.processes {
 		p.delayed = p.canStep()
 	}
 }
 
 // mayProlong reports whether only delayed processes have a step, while another one sleeps. They need not resume yet.
-// Otherwise, the shortest sleep of the next holder of a lock would let the previous holder finish first.
+// Otherwise, the shortest sleep of the next holder of a lock would let the previous holder finish first. Before an
+// expiry, Bounds.Delays allows the same for any process.
 func (x *execution) mayProlong() bool {
-	if x.expiries == 0 || x.prolonged == maxProlonged || slices.ContainsFunc(x.processes, (*process).isOnTime) {
+	sleeps := func(p *process) bool { return !p.canStep() }
+	if x.expiries == 0 {
+		return x.prolonged < x.bounds.Delays && slices.ContainsFunc(x.unfinished(), sleeps)
+	}
+	if x.prolonged >= maxProlonged || slices.ContainsFunc(x.processes, (*process).isOnTime) {
 		return false
 	}
 	interrupted := func(p *process) bool { return p.delayed && p.Began() }
-	sleeps := func(p *process) bool { return !p.canStep() }
 	return slices.ContainsFunc(x.processes, interrupted) && slices.ContainsFunc(x.unfinished(), sleeps)
 }
 
@@ -76,6 +85,13 @@ func (x *execution) prolong() {
 	x.prolonged++
 	began, unfinished := x.runtime.Now(), len(x.unfinished())
 	end := began + min(x.bounds.TimeLimit, time.Hour)
+	if x.expiries == 0 {
+		x.markDelayed()
+		end = began + maxDelay
+		if expiries := x.expiryTimes(); len(expiries) > 0 {
+			end = min(end, expiries[0]-time.Millisecond)
+		}
+	}
 	for !slices.ContainsFunc(x.processes, (*process).isOnTime) && len(x.unfinished()) == unfinished {
 		if x.runtime.Now() >= end { // the others wait for a delayed process
 			x.redundant = true

@@ -7,12 +7,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/shop"
@@ -44,8 +46,10 @@ type Situation struct {
 	Name, Title string
 	Stock       int
 	Requests    []Request
-	UniqueKey   bool // the database rejects a second ticket of a buyer
-	MinSales    int  // so many requests must succeed
+	UniqueKey   bool          // the database rejects a second ticket of a buyer
+	MinSales    int           // so many requests must succeed
+	MinTickets  int           // so many tickets must be stored
+	Outage      time.Duration // all commands of Redis fail until then
 	Bounds      appcheck.Bounds
 }
 
@@ -92,12 +96,16 @@ func (s Situation) program(h Handler) appcheck.Program {
 		if h.StockInRedis {
 			run.Redis().Set(context.Background(), shop.StockKey, s.Stock, 0)
 		}
-		confirmed := make([]bool, len(s.Requests))
+		confirmed, errs := make([]bool, len(s.Requests)), make([]error, len(s.Requests))
 		for i, request := range s.Requests {
 			buy := h.New(i)
 			run.Process(func(ctx context.Context, client *redis.Client) {
+				if s.Outage > 0 {
+					client.AddHook(failUntil(time.Now().Add(s.Outage)))
+				}
 				time.Sleep(request.Arrives)
-				confirmed[i] = buy(ctx, client, session{db: db, delay: &request.Works}, request.Order) == nil
+				errs[i] = buy(ctx, client, session{db: db, delay: &request.Works}, request.Order)
+				confirmed[i] = errs[i] == nil
 			})
 		}
 		run.Wait()
@@ -107,8 +115,28 @@ func (s Situation) program(h Handler) appcheck.Program {
 			outcome.Stock, _ = run.Redis().Get(context.Background(), shop.StockKey).Int() // no key: no stock
 		}
 		if damage := s.Damage(outcome); damage != "" {
-			run.Fail(damage)
+			run.Fail(s.unusualErrors(errs) + damage)
 		}
+	}
+}
+
+// unusualErrors has a line for each request that has failed for a reason that its timeline may not show.
+func (s Situation) unusualErrors(errs []error) (text string) {
+	for i, err := range errs {
+		usual := errors.Is(err, shop.ErrSoldOut) || errors.Is(err, shop.ErrBusy) || errors.Is(err, shop.ErrHasTicket)
+		if err != nil && !usual && s.MinSales > 0 {
+			text += say("the request of %s has failed: %s", s.Requests[i].Buyer, strconv.Quote(err.Error())) + "\n"
+		}
+	}
+	return text
+}
+
+func failUntil(end time.Time) clienthook.Hook {
+	return func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		if time.Now().Before(end) {
+			return clienthook.Fail(cmds, errors.New("connection refused"))
+		}
+		return send(ctx, cmds)
 	}
 }
 

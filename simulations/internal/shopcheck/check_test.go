@@ -29,9 +29,13 @@ func TestTable(t *testing.T) {
 	for _, h := range Handlers() {
 		for i, s := range Situations() {
 			t.Run(h.Name+"/"+s.Name, func(t *testing.T) {
+				if testing.Short() && h.Name != "stage3" && h.Name != "script" {
+					t.Skip("slow")
+				}
 				result, err := Explore(t, h, s)
 				require.NoError(t, err)
 				require.Equal(t, want[h.Name][i], result.Failure, Timeline(result))
+				require.False(t, result.Random || result.Ambiguous, "the table claims every interleaving")
 				require.NotEmpty(t, result.Trace)
 			})
 		}

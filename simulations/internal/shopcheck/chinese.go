@@ -41,6 +41,8 @@ var _ = translate.Add(translate.Table{
 	"a sale to %s was reported, but not stored":                          "告诉 $1 购票成功，但数据库里没有这张票",
 	"the stock went from %d to %s, but the number of tickets sold is %d": "库存从 $1 变成了 $2，但卖出了 $3 张票",
 	"%d of %d requests succeeded, but at least %d must":                  "$2 个请求中有 $1 个成功，至少应该有 $3 个",
+	"a buyer got no ticket, although there was one":                      "还有库存，用户却买不到票",
+	"the request of %s has failed: %s":                                   "$1 的请求失败：$2",
 
 	tooManyRuns: "这个 handler 的执行顺序太多，无法穷举",
 	unknownName: "$1 只能是：$2",

@@ -35,6 +35,8 @@ func (s Situation) Damage(o Outcome) string {
 	switch {
 	case o.Stock != s.Stock-sold:
 		return say("the stock went from %d to %d, but the number of tickets sold is %d", s.Stock, o.Stock, sold)
+	case sold < s.MinTickets:
+		return say("a buyer got no ticket, although there was one")
 	case sales < s.MinSales:
 		return say("%d of %d requests succeeded, but at least %d must", sales, len(s.Requests), s.MinSales)
 	}

@@ -16,7 +16,7 @@ var _ = translate.Add(translate.Table{
 	commitTask:  "Buy 在事务内部加锁和解锁，相当于在 Java 的 @Transactional 方法里加锁。请保证下一个持有者能读到这笔订单。",
 	nameTask:    "Buy 在锁内做了一人一单的校验，但用户连点两次仍然能买到两张票。请让该互斥的请求真正互斥。",
 	refusalTask: "Buy 不管加锁是否成功，都继续下单。请处理 TryLock 的每一种返回结果。",
-	reentryTask: "Buy 调用的函数又去加同一把锁，结果死锁。Redisson 的锁可重入，允许这样写；Go 的 sync.Mutex 则不可重入。请在不依赖可重入的前提下修复它。",
+	reentryTask: "Buy 调用的函数又去加同一把锁，结果死锁。Redisson 的锁可重入，即持有锁的线程可以再次加锁；goroutine 没有身份标识，所以 Go 不用可重入锁。请只加一次锁。",
 	pauseTask:   "Buy 用锁的方式没有错，但进程可能一直暂停到锁过期。请保证这时数据仍然正确。现在数据库支持条件更新（shop.GuardedTx），购票人字段也有了唯一索引。",
 
 	stockRule:   "不能超卖，库存要和卖出的票数对得上。",
@@ -39,6 +39,11 @@ var _ = translate.Add(translate.Table{
 	"a pause beyond the lease, with 1 ticket":  "进程暂停到锁过期，库存 1 张",
 	"a pause beyond the lease, with 2 tickets": "进程暂停到锁过期，库存 2 张",
 	"a write that is a minute late":            "写入延迟一分钟",
+	"2 requests, and steps up to 1s late":      "2 个请求，步骤最多延迟 1 秒",
+	"a crash, and the buyer tries again":       "进程崩溃后，同一个人重试",
+	"Redis is down for 20s":                    "Redis 宕机 20 秒",
+	"2 buyers just after a crash":              "进程刚崩溃，又有 2 人购票",
+	"a pause, and the buyer clicks again":      "进程暂停期间，同一个人再次下单",
 
 	wrongBuy:    "这个练习需要函数 func Buy(context.Context, *redis.Client, $1, shop.Order) error",
 	stillLocked: "所有请求都已结束，$1 却没有释放",

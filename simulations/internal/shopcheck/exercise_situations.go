@@ -23,6 +23,7 @@ func (e Exercise) Situations() []Situation {
 		all = append(all, pause(), pauseWithStock(), stalledSale())
 	}
 	all = append(all, redisError(), crash())
+	all = append(all, e.Extra...)
 	for i := range all {
 		all[i].UniqueKey = e.Guarded
 	}
@@ -98,7 +99,7 @@ func twoTickets() Situation {
 func slowWork() Situation {
 	const moment = 130 * time.Millisecond
 	requests := Requests("Ann", "Bob", "Cy")
-	requests[0].Works, requests[1].Arrives, requests[2].Arrives = slowSale, moment, slowSale-moment
+	requests[0].Works, requests[1].Arrives, requests[2].Arrives = slowSale, moment, slowSale-3*time.Millisecond
 	return Situation{
 		Name: "slow", Title: "2 more buyers during a sale of 3s",
 		Stock: 2, Requests: requests, Bounds: timed(time.Minute, 0),

@@ -17,21 +17,28 @@ const HandlerFile = "handler.go"
 type Exercise struct {
 	Number      int
 	Title       string
-	Task        string // also at the top of the starter, with the rules
-	FailsIn     string // the first situation in which the starter fails
-	OnePerBuyer bool   // a buyer can click twice
-	Guarded     bool   // the database has conditional writes and a unique key, and a lease can end during a sale
+	Task        string      // also at the top of the starter, with the rules
+	FailsIn     string      // the first situation in which the starter fails
+	OnePerBuyer bool        // a buyer can click twice
+	Extra       []Situation // for the near misses of this exercise
+	Guarded     bool        // the database has conditional writes and a unique key, and a lease can end during a sale
 }
 
 // Exercises returns the exercises of the shop, in their order.
 func Exercises() []Exercise {
 	return []Exercise{
-		{Number: 9, Title: "a stock that is out of date", Task: staleTask, FailsIn: "last-ticket"},
-		{Number: 10, Title: "a lock inside a transaction", Task: commitTask, FailsIn: "last-ticket"},
-		{Number: 11, Title: "one ticket per buyer", Task: nameTask, FailsIn: "double-click", OnePerBuyer: true},
-		{Number: 12, Title: "a sale without the lock", Task: refusalTask, FailsIn: "last-ticket"},
+		{Number: 9, Title: "a stock that is out of date", Task: staleTask, FailsIn: "last-ticket", Extra: []Situation{late("Bob")}},
+		{Number: 10, Title: "a lock inside a transaction", Task: commitTask, FailsIn: "last-ticket", Extra: []Situation{late("Bob")}},
+		{
+			Number: 11, Title: "one ticket per buyer", Task: nameTask, FailsIn: "double-click", OnePerBuyer: true,
+			Extra: []Situation{late("Ann"), retryAfterCrash()},
+		},
+		{Number: 12, Title: "a sale without the lock", Task: refusalTask, FailsIn: "last-ticket", Extra: []Situation{outage(), deadHolder()}},
 		{Number: 13, Title: "a handler that waits for itself", Task: reentryTask, FailsIn: "one-buyer", OnePerBuyer: true},
-		{Number: 14, Title: "a pause beyond the lease", Task: pauseTask, FailsIn: "long-pause", OnePerBuyer: true, Guarded: true},
+		{
+			Number: 14, Title: "a pause beyond the lease", Task: pauseTask, FailsIn: "long-pause", OnePerBuyer: true, Guarded: true,
+			Extra: []Situation{pausedClick()},
+		},
 	}
 }
 
@@ -45,7 +52,8 @@ const (
 	refusalTask = "Buy asks for the lock, and sells whatever the answer is. " +
 		"Handle each result of TryLock."
 	reentryTask = "Buy calls a function that takes the same lock, and waits for ever. " +
-		"Redisson's lock is reentrant, and would allow this. Do without that, as Go's sync.Mutex does."
+		"Redisson's lock is reentrant: the thread that holds it may take it again. " +
+		"Go has no such locks, because a goroutine has no identity. Lock only once."
 	pauseTask = "Buy uses the lock correctly, but its process can be paused until the lease has ended. " +
 		"Keep the data right anyway. The database now has conditional writes (shop.GuardedTx), and a unique key on the buyer."
 )

@@ -1,7 +1,8 @@
 // Exercise 13: a handler that waits for itself.
 //
 // Buy calls a function that takes the same lock, and waits for ever. Redisson's lock is
-// reentrant, and would allow this. Do without that, as Go's sync.Mutex does.
+// reentrant: the thread that holds it may take it again. Go has no such locks, because a
+// goroutine has no identity. Lock only once.
 //   - Never oversell, and keep the stock in step with the tickets.
 //   - Sell at most one ticket to each buyer.
 //   - Return nil only if the ticket is stored. Release each lock.

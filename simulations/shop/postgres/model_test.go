@@ -22,7 +22,7 @@ func TestCounterexamplesOnRealServers(t *testing.T) {
 			}
 		}
 	}
-	require.Positive(t, found)
+	require.Equal(t, 20, found, "as many as the table in the README has")
 }
 
 func TestModelInEveryInterleaving(t *testing.T) {

@@ -1,0 +1,95 @@
+package shopcheck
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/shop"
+	lua "redislocklab/stage3_lua"
+)
+
+func locked(ctx context.Context, client *redis.Client, work func() error) error {
+	lock := lua.New(client, "stock")
+	if taken, err := lock.TryLock(ctx, 10*time.Second); !taken {
+		return errors.Join(shop.ErrBusy, err)
+	}
+	defer lock.Unlock(ctx)
+	return work()
+}
+
+func write(ctx context.Context, tx shop.Tx, stock int, buyer string) error {
+	if stock == 0 {
+		return shop.ErrSoldOut
+	}
+	return errors.Join(tx.SetStock(ctx, stock-1), tx.AddTicket(ctx, buyer))
+}
+
+// sellsAnyway sells without the lock after five attempts that it does not accept as an answer.
+func sellsAnyway(retries func(error) bool) Buy {
+	return OnPlain(func(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order) error {
+		for range 5 {
+			if err := shop.SellWithLock(ctx, client, db, order); err == nil || !retries(err) {
+				return err
+			}
+			time.Sleep(time.Second)
+		}
+		return shop.Sell(ctx, db, order)
+	})
+}
+
+func TestNearMisses(t *testing.T) {
+	for _, c := range []struct {
+		exercise  int
+		situation string
+		buy       Buy
+	}{
+		{9, "late", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+			stock, _ := db.Stock(ctx)
+			return locked(ctx, client, func() error {
+				time.Sleep(time.Millisecond)
+				return write(ctx, db, stock, order.Buyer)
+			})
+		}},
+		{10, "late", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+			return db.Transaction(ctx, func(tx shop.GuardedTx) error {
+				return locked(ctx, client, func() error {
+					time.Sleep(time.Second)
+					stock, _ := tx.Stock(ctx)
+					return write(ctx, tx, stock, order.Buyer)
+				})
+			})
+		}},
+		{11, "retry", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+			if client.SAdd(ctx, "buyers", order.Buyer).Val() == 0 {
+				return shop.ErrHasTicket
+			}
+			return shop.SellWithLock(ctx, client, Plain(db), order)
+		}},
+		{12, "dead-holder", sellsAnyway(func(err error) bool { return err == shop.ErrBusy })},
+		{12, "outage", sellsAnyway(func(err error) bool { return err != shop.ErrBusy && err != shop.ErrSoldOut })},
+		{14, "pause-click", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+			return locked(ctx, client, func() error {
+				if has, _ := db.HasTicket(ctx, order.Buyer); has {
+					return shop.ErrHasTicket
+				}
+				_, _ = db.DecrementStock(ctx)
+				return db.AddTicket(ctx, order.Buyer)
+			})
+		}},
+	} {
+		e := Exercises()[c.exercise-9]
+		s, err := e.FindSituation(c.situation)
+		require.NoError(t, err)
+		result, err := Explore(t, Handler{New: shared(c.buy)}, s)
+		require.NoError(t, err)
+		require.NotEmpty(t, result.Failure, "exercise %d, %s", c.exercise, c.situation)
+		again, err := e.Check(t, Handler{New: shared(c.buy)}, s, result.Schedule)
+		require.NoError(t, err)
+		require.Equal(t, result.Failure, again.Failure)
+	}
+}
