@@ -3,7 +3,7 @@ package appcheck
 // These are the reasons why a program cannot be explored.
 const (
 	negativeBound   = "Expiries, Faults and Preemptions must not be negative"
-	missingLimit    = "TimeLimit and MaxSteps must be positive"
+	missingLimit    = "the options TimeLimit and MaxSteps must be positive"
 	unknownKind     = "the kinds of faults are Crash, LostRequest, LostReply, Pause and Failover"
 	wrongCalls      = "the test must call run.Process one to four times, and then run.Wait once"
 	notRepeatable   = "the same schedule does not lead to the same run; likely causes are random delays or TTLs, the order of a map, and data that outlives a run"
