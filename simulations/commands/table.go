@@ -10,6 +10,7 @@ var table = []Command{
 			{Args: []string{"0"}, Help: "see why a lock is needed"},
 			{Args: []string{"1"}, Help: "read the first of five lessons"},
 			{Args: []string{"1", "change"}, Note: "read only its second part, the solution"},
+			{Args: []string{"1", "more"}, Note: "read its optional part"},
 		},
 	}, {
 		Group: "Lessons", Name: "diff", Target: "diff%", Args: []Arg{inTarget, "SHOW"}, Required: 1,

@@ -29,11 +29,11 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/postgres.md":        "file",
 		"simulations/docs/quorum.md":          "race race beyond-verdicts",
 		"simulations/docs/delex.md":           "diff exploration-summary diff",
-		"stage1_setnx/README.md":              "race code race race exploration-summary broken-races",
-		"stage2_owner_token/README.md":        "race diff diff race exploration-summary broken-races",
-		"stage3_lua/README.md":                "race code code diff race exploration-summary broken-races",
-		"stage4_blocking/README.md":           "race code race code code race code race race race code exploration-summary broken-races",
-		"stage5_renewal/README.md":            "race code race code race code code exploration-summary broken-races",
+		"stage1_setnx/README.md":              "race code race broken-races",
+		"stage2_owner_token/README.md":        "race diff diff race broken-races",
+		"stage3_lua/README.md":                "race code code race exploration-summary code broken-races",
+		"stage4_blocking/README.md":           "race code code race race code exploration-summary broken-races",
+		"stage5_renewal/README.md":            "race code race race code exploration-summary broken-races",
 	}
 	for path, blocks := range want {
 		text, err := os.ReadFile(filepath.Join("../..", path))

@@ -22,7 +22,11 @@ import (
 
 // race shows a race on a lock as a picture.
 func (g *Generator) race(args []string) (string, error) {
-	run, err := g.Play(args[0], args[1])
+	play := g.Play
+	if args[1] == sleeper.Name {
+		play = g.playOnSleeper
+	}
+	run, err := play(args[0], args[1])
 	if err != nil {
 		return "", err
 	}

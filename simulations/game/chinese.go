@@ -9,10 +9,10 @@ var _ = translate.Add(translate.Table{
 	"1 move":           "1 步",
 
 	// The goal.
-	"The processes %s use this lock. You choose which of them takes the next step, and you win when the lock breaks one of %s (? explains them). Type the letter of a move, then Enter.": "进程 $1 使用这把锁，由你决定下一步执行哪个进程。锁违反 $2 中的任意一项，你就赢了（输入 ? 查看含义）。输入一步的字母，再按回车。",
-	"The processes %s use this lock. You choose which of them takes the next step, and you win when the lock breaks %s: %s Type the letter of a move, then Enter.":                       "进程 $1 使用这把锁，由你决定下一步执行哪个进程。锁违反 $2，你就赢了。$2 的含义：$3输入一步的字母，再按回车。",
+	"The processes %s use this lock. You choose which of them takes the next step, and you win when the lock breaks one of %s; ? explains them. Type the letter of a move, then Enter.": "进程 $1 使用这把锁，由你决定下一步执行哪个进程。锁违反 $2 中的任意一项，你就赢了，输入 ? 查看含义。输入一步的字母，再按回车。",
+	"The processes %s use this lock. You choose which of them takes the next step, and you win when the lock breaks %s: %s Type the letter of a move, then Enter.":                      "进程 $1 使用这把锁，由你决定下一步执行哪个进程。锁违反 $2，你就赢了。$2 的含义：$3输入一步的字母，再按回车。",
 	"This lock keeps its own promises in all %s schedules: %s.": "在全部 $1 个调度序列里，这把锁都遵守它自己的保证：$2。",
-	"Break one of %s (? explains them).":                        "目标：让锁违反 $1 中的任意一项（输入 ? 查看含义）。",
+	"Break one of %s; ? explains them.":                         "目标：让锁违反 $1 中的任意一项，输入 ? 查看含义。",
 	"Break %s: %s":                                              "目标：让锁违反 $1。$2",
 
 	// The list of the promises.
@@ -23,6 +23,8 @@ var _ = translate.Add(translate.Table{
 	"told: %s":         "told：$1",
 	"honest: %s":       "honest：$1",
 	"fenced: %s":       "fenced：$1",
+
+	crashesOnly: "进程崩溃后，锁最多再占用一个 TTL。这把锁不保证关于响应丢失的另一部分。要靠它取胜，请加上 PROMISES=no-orphan 重新启动。",
 
 	// The moves.
 	"%s  %s: write to the protected resource":                       "$1  $2: 写入受保护的资源",

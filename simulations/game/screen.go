@@ -48,7 +48,7 @@ func (g *Game) header(s state) string {
 	text := drawing.Pad(columns-drawing.Width(count), name+" ") + count + "\n"
 	promise := string(goal[0]) + ": " + translate.Text(goal[0].Meaning())
 	if len(goal) > 1 {
-		promise = "one of " + list(goal, "or") + " (? explains them)."
+		promise = "one of " + list(g.goalNames(s), "or") + "; ? explains them."
 	}
 	if pos.moves > 0 {
 		return text + wrap("Break "+promise)
@@ -59,7 +59,7 @@ func (g *Game) header(s state) string {
 	case par == 0:
 		text += "\n" + g.noWin(s)
 	case s.goal > 0 && kept.Verdict == verdict.Holds:
-		text += "\n" + wrap(fmt.Sprintf("This lock keeps its own promises in all %s schedules: %s.", drawing.Thousands(kept.Schedules), list(g.goals(s.level)[0], "and")))
+		text += "\n" + wrap(fmt.Sprintf("This lock keeps its own promises in all %s schedules: %s.", drawing.Thousands(kept.Schedules), list(g.goalNames(state{level: s.level}), "and")))
 	}
 	return text
 }
@@ -116,13 +116,31 @@ func (g *Game) help(s state) string {
 `
 	text += wrap(fmt.Sprintf("This game allows %s. For more, start it with EXPIRIES=2, FAULTS=2 or ACTORS=3.", bounds)) + "\n"
 	for _, promise := range bounds.Check {
-		text += wrap("- " + string(promise) + ": " + translate.Text(promise.Meaning()))
+		meaning := promise.Meaning()
+		if promise == judge.NoOrphan && g.onlyCrashes(s) {
+			meaning = crashesOnly
+		}
+		text += wrap("- " + string(promise) + ": " + translate.Text(meaning))
 	}
 	return text
 }
 
+// crashesOnly is the meaning of no-orphan for a lock that promises only its first half.
+const crashesOnly = "a crash blocks the lock for one TTL at most. This lock does not promise the other half, " +
+	"about lost replies. To win with that one, start the game with PROMISES=no-orphan."
+
+// onlyCrashes reports whether only the first half of no-orphan counts in a state.
+func (g *Game) onlyCrashes(s state) bool {
+	return judge.OnlyCrashes(g.Levels[s.level], g.bounds(s).Check)
+}
+
+// goalNames returns the names of the promises that the player tries to break.
+func (g *Game) goalNames(s state) []string {
+	return judge.Names(g.bounds(s).Check, g.onlyCrashes(s))
+}
+
 // list joins words in the language of the output: "A, B and C". conjunction is the English word between the last two.
-func list[Word ~string](words []Word, conjunction string) string {
+func list(words []string, conjunction string) string {
 	text, comma, last := "", ", ", " "+conjunction+" "
 	if translate.Chinese() {
 		comma, last = "、", " 和 "
@@ -134,7 +152,7 @@ func list[Word ~string](words []Word, conjunction string) string {
 		case i > 0:
 			text += comma
 		}
-		text += string(word)
+		text += word
 	}
 	return text
 }

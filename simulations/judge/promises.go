@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"slices"
 	"time"
 
 	"redislocklab/simulations/locks"
@@ -32,7 +33,7 @@ var meanings = []struct {
 }{
 	{OwnerOnly, "no command deletes or changes a key that another process set."},
 	{Exclusion, "two processes are never in the critical section at the same time, unless one was told that its lock is lost."},
-	{NoOrphan, "a crash blocks the lock for one TTL at most; a lost reply does not lock out the process that sent the command."},
+	{NoOrphan, "a crash blocks the lock for one TTL at most. Its second half, which only locks that can wait promise: a lost reply does not lock out the process that sent the command."},
 	{BoundedWait, "a wait ends within its time limit, and a free lock reaches a waiter in less than half a second."},
 	{Told, "a holder is told of a loss before another process can acquire the lock."},
 	{Honest, "no process is refused, or told that it does not hold the lock, because of its own earlier command."},
@@ -55,6 +56,28 @@ func (i Invariant) Meaning() string {
 		}
 	}
 	return ""
+}
+
+// halfOfNoOrphan is the name of NoOrphan where only its first half is checked.
+const halfOfNoOrphan = "no-orphan (crashes only)"
+
+// OnlyCrashes reports whether an exploration that checks these promises of a lock checks only the first half of NoOrphan.
+func OnlyCrashes(subject locks.Subject, checked []Invariant) bool {
+	_, waits := subject.Sample().(locks.Waiter)
+	return !waits && slices.Equal(checked, Promises(subject))
+}
+
+// Names returns the names of checked promises in the language of the output. With onlyCrashes, that of NoOrphan says
+// which half is meant.
+func Names(checked []Invariant, onlyCrashes bool) (names []string) {
+	for _, promise := range checked {
+		name := string(promise)
+		if promise == NoOrphan && onlyCrashes {
+			name = translate.Text(halfOfNoOrphan)
+		}
+		names = append(names, name)
+	}
+	return names
 }
 
 // Violation is the first violation of a promise in a run.

@@ -10,6 +10,11 @@ var _ = translate.Add(translate.Table{
 	prompt: "回车继续，q 加回车退出。",
 	"%s was stopped after %s minutes. A lock may contain an endless loop.": "$1 运行了 $2 分钟仍未结束，已停止。锁的代码里可能有死循环。",
 
+	// Lessons.
+	solutionPrompt: "回车退出，去做练习；s 加回车直接看答案。",
+	showMore:       "SHOW=more 显示选读部分",
+	noOptionalPart: "这一课没有选读部分",
+
 	// Races and locks.
 	"One race on one lock: %s":                             "在一把锁上运行一个故障场景：$1",
 	"STAGE is a number from 1 to 5, or one of these:":      "STAGE 是 1 到 5 的数字，或者以下名称：",
@@ -57,13 +62,14 @@ var _ = translate.Add(translate.Table{
 	"Picture:  %s":                                                    "图片：    $1",
 	"not promised by this lock: %s":                                   "这把锁不保证：$1",
 	"not tried: a crash, a lost request, a lost reply, a pause (FAULTS=1)": "没有尝试：崩溃、请求丢失、响应丢失、暂停（FAULTS=1）",
-	limits: "这个结果只在上述范围内有效。步骤、超时和故障的含义，以及锁的过期时间、等待和业务的时长，见 simulations/docs/explorer.md。",
+	notPromisedHalf: "no-orphan 里关于响应丢失的部分也不保证，所以没有检查。",
+	limits:          "这个结果只在上述范围内有效，也没有尝试 Redis 主从切换。步骤、超时和故障的含义，以及锁的过期时间、等待和业务的时长，见 simulations/docs/explorer.md。",
 	"This lock sends %d commands at once. Two processes have billions of interleavings: this takes a minute or two. Without an expiry, it takes seconds:": "这把锁一次发送 $1 条命令，两个进程有数十亿种执行顺序，需要一两分钟。没有超时的话只要几秒：",
 	"This lock sends %d commands at once. There are too many interleavings to try all. Ctrl-C ends this. An exploration that takes seconds:":              "这把锁一次发送 $1 条命令，执行顺序太多，无法穷举，按 Ctrl-C 结束。只要几秒的命令：",
 	"Random schedules for a minute:":          "随机执行一分钟：",
 	"%s: random schedules for %s, out of %s.": "$1：随机执行 $2，范围：$3。",
 	"No promise broke in %d runs. This is no proof. The table shows how likely it was, at least, to find a mistake of each depth (simulations/docs/explorer.md):": "运行了 $1 次，没有违反保证，但这不是证明。下表是发现各个深度的错误的最低概率（见 simulations/docs/explorer.md）：",
-	onServer: "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换和穷举仍是模拟的。",
+	onServer: "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换、穷举和练习 4 的锁仍是模拟的。",
 	"The answer is short. The lock of the stage does more: %s": "答案很短，第 5 阶段的锁功能更多：$1",
 	downloading:                "正在下载第 $1 个模块：$2",
 	compiling:                  "正在编译：第 $1 个包，共 $2 个",

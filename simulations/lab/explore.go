@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 	"time"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/translate"
@@ -85,9 +87,12 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 	case r.Verdict == verdict.Stopped:
 		return fmt.Sprintf("stopped after %s; no promise broke.\n", tried)
 	}
-	text := fmt.Sprintf("holds   %s\n        %s; none breaks a promise.\n", promises(subject), tried)
+	text := fmt.Sprintf("holds   %s\n        %s; none breaks a promise.\n", checkedPromises(subject), tried)
 	if others := otherPromises(subject); others != "" {
 		text += "\n" + drawing.Fill(markdown.Width-4, translate.Text("not promised by this lock: "+others))
+	}
+	if judge.OnlyCrashes(subject, judge.Promises(subject)) {
+		text += drawing.Fill(markdown.Width-4, translate.Text(notPromisedHalf))
 	}
 	if bounds.Faults == 0 {
 		text += "\nnot tried: a crash, a lost request, a lost reply, a pause (FAULTS=1)\n"
@@ -95,8 +100,16 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 	return text + "\n" + drawing.Fill(markdown.Width-2, translate.Text(limits))
 }
 
-const limits = "This result is valid within these bounds only. simulations/docs/explorer.md explains steps, expiries and faults, " +
-	"and how long leases, waits and work take."
+// checkedPromises lists what an exploration checks by default: the promises of the lock, or the part that it makes.
+func checkedPromises(subject locks.Subject) string {
+	promises := judge.Promises(subject)
+	return strings.Join(judge.Names(promises, judge.OnlyCrashes(subject, promises)), ", ")
+}
+
+const notPromisedHalf = "The half of no-orphan about lost replies is neither promised nor checked."
+
+const limits = "This result is valid within these bounds only, and no failover of Redis was tried. " +
+	"simulations/docs/explorer.md explains steps, expiries and faults, and how long leases, waits and work take."
 
 // interrupted is the exit status after Ctrl-C.
 const interrupted exitStatus = 130

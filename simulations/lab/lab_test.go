@@ -57,7 +57,7 @@ func TestLessons(t *testing.T) {
 			require.Equal(t, first, lab.run(nil, "lesson", stage), "every run must print the same")
 
 			require.NotContains(t, first, "\x1b")
-			for _, word := range []string{"BROKEN", "holds", "The change", "What still breaks", "make "} {
+			for _, word := range []string{"BROKEN", "holds", "The change", "The next problem", "make "} {
 				require.Contains(t, first, word)
 			}
 			require.NoError(t, lab.Run([]string{"lesson", stage}, true))

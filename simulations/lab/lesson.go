@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -14,21 +15,33 @@ import (
 	"redislocklab/simulations/translate"
 )
 
-// yourTurn separates the two parts of a lesson: the race that breaks, and the solution.
-const yourTurn = "<!-- your turn -->\n"
+// These lines separate the parts of a lesson: the race that breaks, the solution, and the optional part.
+const (
+	yourTurn = "<!-- your turn -->\n"
+	more     = "<!-- more -->\n"
+)
+
+// whyALock is the page of stage 0.
+const whyALock = "why-a-lock.md"
+
+const (
+	solutionPrompt = "Enter quits, for the exercise; s and Enter shows the solution. "
+	showMore       = "SHOW=more shows its optional part"
+	noOptionalPart = "this lesson has no optional part"
+)
 
 const onServer = "The races below run on the server of REDIS_URL, in real time. Races without a waiting process are " +
-	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers and explorations are simulated."
+	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers, explorations and the lock of exercise 4 are simulated."
 
 // section begins a section of a lesson.
 var section = regexp.MustCompile(`(?m)^##+ `)
 
 // lesson prints the README of a stage with new runs of its races: args are the stage, and "change" for the
-// second part only. Stage 0 has no lock: it shows why one is needed.
+// solution only or "more" for the optional part. Stage 0 has no lock: it shows why one is needed.
 func (l *Lab) lesson(args []string) error {
 	stage, show := args[0], args[1]
 	if stage == "0" {
-		return l.printLesson("simulations/docs", "why-a-lock.md", show)
+		return l.printLesson("simulations/docs", whyALock, show)
 	}
 	folder, err := l.stageFolder(stage)
 	if err != nil {
@@ -40,37 +53,55 @@ func (l *Lab) lesson(args []string) error {
 	return l.printLesson(folder, "README.md", show)
 }
 
-// printLesson prints a page of a folder in its two parts. In a terminal, it waits for the reader before the second part,
+// printLesson prints the parts of a page that show selects. In a terminal, it waits for the reader before the solution,
 // and before a section that the rest of the screen has no room for.
 func (l *Lab) printLesson(folder, page, show string) error {
-	if show != "" && show != "change" {
-		return fmt.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson", show)
+	if !slices.Contains([]string{"", "change", "more"}, show) {
+		return fmt.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson\n%s", show, showMore)
 	}
 	text, err := l.documents().Page(filepath.Join(folder, page), l.Language)
 	if err != nil {
 		return err
 	}
-	if l.redis != nil {
-		fmt.Fprint(l.Out, markdown.Wrap(translate.Text(onServer))+"\n")
-	}
 	topFolder, _, _ := strings.Cut(folder, "/")
 	for _, linked := range slices.Compact([]string{topFolder, "simulations"}) { // name files from the working folder
 		text = strings.ReplaceAll(text, "["+linked+"/", "["+l.path(linked)+"/")
 	}
-	first, second, _ := strings.Cut(commands.ForCaller(text), yourTurn)
-	var parts []string
-	if show == "" {
-		parts = append(parts, markdown.Render(first, l.colours))
+	text, optional, hasOptional := strings.Cut(commands.ForCaller(text), more)
+	problem, solution, _ := strings.Cut(text, yourTurn)
+	if show == "more" && !hasOptional {
+		return errors.New(noOptionalPart)
 	}
-	for _, text := range section.Split(second, -1)[1:] {
-		parts = append(parts, markdown.Render("## "+text, l.colours))
+	if l.redis != nil {
+		fmt.Fprint(l.Out, markdown.Wrap(translate.Text(onServer))+"\n")
 	}
-	for i, part := range parts {
-		solution := show == "" && i == 1
-		if l.pager != nil && (solution || !l.pager.Fits(part)) {
+	switch show {
+	case "more":
+		return l.printSections(optional)
+	case "change":
+		return l.printSections(solution)
+	}
+	if err := l.printRendered(markdown.Render(problem, l.colours)); err != nil {
+		return err
+	}
+	switch {
+	case l.pager == nil:
+	case page == whyALock: // it has no exercise
+		l.pager.Pause()
+	default: // the reader has pressed Enter for each screen, and may press it once too often
+		l.pager.Confirm(translate.Text(solutionPrompt), "s")
+	}
+	return l.printSections(solution)
+}
+
+// printSections prints the sections of a text. In a terminal, one that does not fit begins a new screen.
+func (l *Lab) printSections(text string) error {
+	for _, text := range section.Split(strings.TrimRight(text, "\n")+"\n", -1)[1:] {
+		text = markdown.Render("## "+text, l.colours)
+		if l.pager != nil && !l.pager.Fits(text) {
 			l.pager.Pause()
 		}
-		if err := l.printRendered(part); err != nil {
+		if err := l.printRendered(text); err != nil {
 			return err
 		}
 	}

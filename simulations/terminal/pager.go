@@ -77,12 +77,19 @@ func (p *Pager) Fits(text string) bool {
 
 // Pause waits for Enter, unless it has just done that. Any other answer, and the end of the input, end the output.
 func (p *Pager) Pause() {
-	if p.ended || p.Lines == 0 {
+	if p.Lines > 0 {
+		p.Confirm(p.Prompt, "")
+	}
+}
+
+// Confirm shows a prompt of one line, and ends the output unless the reader types want, in upper or lower case.
+func (p *Pager) Confirm(prompt, want string) {
+	if p.ended {
 		return
 	}
-	fmt.Fprint(p.Out, p.Prompt)
+	fmt.Fprint(p.Out, prompt)
 	answer, err := p.In.ReadString('\n')
-	p.ended = err != nil || strings.TrimSpace(answer) != ""
+	p.ended = err != nil || !strings.EqualFold(strings.TrimSpace(answer), want)
 	if err == nil {
 		fmt.Fprint(p.Out, "\x1b[A\r\x1b[K") // replaces the prompt, which Enter has left
 	}

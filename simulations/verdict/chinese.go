@@ -3,6 +3,8 @@ package verdict
 import "redislocklab/simulations/translate"
 
 var _ = translate.Add(translate.Table{
+	secondHalf: "这是 no-orphan 里关于响应丢失的部分，只有支持阻塞等待的锁才保证它。",
+
 	string(Holds):     "通过",
 	string(Broken):    "出错",
 	string(Stopped):   "已停止",

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
+	"redislocklab/simulations/translate"
 	"redislocklab/simulations/world"
 )
 
@@ -62,6 +63,9 @@ func OfProblem(problem *bubble.Problem) Report {
 	return Report{Verdict: Broken, Violation: judge.Violation{Invariant: judge.Sound, Text: problem.Text}}
 }
 
+// secondHalf explains why a lock can break no-orphan in a race, and keep it in every interleaving.
+const secondHalf = "Only locks that can wait promise this half of no-orphan, about lost replies."
+
 // String draws the timeline in the language of the output. Below it is the promise that was broken, if one was.
 func (r Report) String() string {
 	switch r.Verdict {
@@ -77,6 +81,9 @@ func (r Report) String() string {
 			return r.Violation.String() + "\n"
 		}
 		text := drawing.Lanes(r.Trace) + "\n" + r.Violation.String() + "\n"
+		if r.Violation.Invariant == judge.NoOrphan && r.Trace[len(r.Trace)-1].Conflict.Kind == trace.OwnKey {
+			text += translate.Text(secondHalf) + "\n"
+		}
 		if lines := drawing.SourceLines(r.Trace); lines != "" {
 			text += lines + "\n"
 		}
