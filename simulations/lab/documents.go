@@ -95,7 +95,7 @@ func (l *Lab) explorationSummary(args []string) (string, error) {
 		text += fmt.Sprintf("BROKEN  %s, by %s\n\n%s\n", r.Violation.Invariant, lastEvent(r.Trace), replayCommand(subject, bounds, r.Schedule, ""))
 	} else {
 		text += fmt.Sprintf("%s   %s\n        %s schedules through %s states; none breaks a promise\n\n%s\n",
-			r.Verdict, promises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),
+			r.Verdict, checkedPromises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),
 			commands.Make("explore", commands.Stage(subject.Name), fmt.Sprint(bounds.Actors), fmt.Sprint(max(bounds.Expiries, 0))))
 	}
 	return markdown.Fence("text", text), nil
@@ -110,7 +110,7 @@ func (l *Lab) explorationTable([]string) (string, error) {
 		if r.Verdict == verdict.Broken {
 			schedules, states = "`"+r.Schedule+"`", ""
 		}
-		text += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", commands.Stage(stage.Name), promises(stage), r.Verdict, schedules, states)
+		text += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", commands.Stage(stage.Name), checkedPromises(stage), r.Verdict, schedules, states)
 	}
 	return text, nil
 }

@@ -55,6 +55,7 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 		half := `no-orphan( \(crashes only\)|（仅限崩溃）)`
 		require.Regexp(t, half, lab.run(nil, "explore", "3", "", "", "1"))
 		require.NotRegexp(t, half, lab.run(nil, "explore", "4"))
+		require.Regexp(t, half, lab.run(nil, "lesson", "3"))
 	})
 }
 

@@ -16,9 +16,6 @@ import (
 	"redislocklab/simulations/translate"
 )
 
-// promises lists what the lock promises.
-func promises(subject locks.Subject) string { return list(judge.Promises(subject)) }
-
 // otherPromises lists what the lock does not promise.
 func otherPromises(subject locks.Subject) string {
 	promises := judge.Promises(subject)

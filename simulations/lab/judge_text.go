@@ -193,13 +193,14 @@ func explorations(c userlock.Conclusion) (text string) {
 			bounds = f.Bounds.String()
 			text += fmt.Sprintf("\nE%s:\n\n", strings.TrimPrefix(bounds, "e"))
 		}
+		checked := strings.Join(judge.Names(f.Checked, f.Bounds.OnlyCrashes), ", ")
 		switch f.Verdict {
 		case verdict.Broken:
 			lines += fmt.Sprintf("BROKEN  %s, after %s\n", f.Invariant, plural(f.Schedules, "schedule"))
 		case verdict.Holds:
-			lines += fmt.Sprintf("holds   %s, %s\n", list(f.Checked), plural(f.Schedules, "schedule"))
+			lines += fmt.Sprintf("holds   %s, %s\n", checked, plural(f.Schedules, "schedule"))
 		default:
-			lines += fmt.Sprintf("%-7s %s\n", cmp.Or(f.Verdict, "ended"), list(f.Checked))
+			lines += fmt.Sprintf("%-7s %s\n", cmp.Or(f.Verdict, "ended"), checked)
 		}
 		if i+1 == len(c.Explorations) || c.Explorations[i+1].Bounds.String() != bounds {
 			text, lines = text+markdown.Fence("text", lines), ""
