@@ -15,7 +15,7 @@ import (
 // By default it sends the command again first, which is the race resent.
 var lostReply = world.Scenario{
 	Name:  "lost-reply",
-	What:  "the reply to TryLock is lost, and the client does not resend the command (go-redis: MaxRetries -1)",
+	What:  "the reply to TryLock is lost, and the client does not resend the command",
 	About: judge.NoOrphan,
 	Story: func(w *world.World) {
 		a, b := w.A, w.B

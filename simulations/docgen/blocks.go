@@ -30,7 +30,6 @@ func (g *Generator) blocks() map[string]Block {
 		"article-verdicts": {Write: g.articleVerdicts},
 		"races":            {Write: g.races},
 		"promises":         {Write: promises},
-		"costs":            {Write: g.costs},
 
 		// Source code.
 		"code":          {Args: 1, More: true, Write: g.code},
@@ -40,9 +39,6 @@ func (g *Generator) blocks() map[string]Block {
 		"test-output":   {Args: 2, Write: g.testOutput},
 		"package-graph": {Write: g.packageGraph},
 		"package-table": {Write: g.packageTable},
-
-		// A copy from another document: its name, and the name of the measured text.
-		"copy": {Args: 2, Write: g.copyMeasured},
 
 		// The commands of the lab.
 		"make-help":    {Write: func([]string) (string, error) { return commands.MakeHelp(), nil }},

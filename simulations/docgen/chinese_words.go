@@ -1,10 +1,6 @@
 package docgen
 
-import (
-	"strings"
-
-	"redislocklab/simulations/translate"
-)
+import "redislocklab/simulations/translate"
 
 // word returns a word of a generated table or title in the language of the current document.
 func (g *Generator) word(english string) string {
@@ -12,17 +8,6 @@ func (g *Generator) word(english string) string {
 		return word
 	}
 	return english
-}
-
-// head translates the first line of a table.
-func (g *Generator) head(table string) string {
-	head, rest, _ := strings.Cut(table, "\n")
-	cells := strings.Split(head, " | ")
-	for i, cell := range cells {
-		name := strings.Trim(cell, "| ")
-		cells[i] = strings.Replace(cell, name, g.word(name), 1)
-	}
-	return strings.Join(cells, " | ") + "\n" + rest
 }
 
 // chineseWords does not have the names that a reader types, such as those of the races.
@@ -48,7 +33,7 @@ var chineseWords = map[string]string{
 	"Waiting":                          "阻塞等待",
 	"Renewal":                          "自动续期",
 	"no":                               "不支持",
-	"[Cost](#costs)":                   "[开销](#开销)",
+	"Cost":                             "开销",
 	"Suitable for":                     "适用场景",
 	"lessons only":                     "仅供学习",
 	"short work, without waiting":      "短任务，抢不到锁就放弃",
@@ -63,23 +48,41 @@ var chineseWords = map[string]string{
 	"failover":                         "主从切换",
 	", ":                               "、",
 
-	// The measured costs.
-	"lock":                     "锁",
-	"Lock and Unlock":          "加锁并解锁",
-	"handoff, ms":              "唤醒下一个等待者（ms）",
-	"commands per acquisition": "每次加锁的命令数",
+	// The summaries of the races.
+	"a crash while acquiring the lock":       "加锁途中进程崩溃",
+	"Unlock after the lease has ended":       "锁过期以后才解锁（误删）",
+	"a pause inside Unlock":                  "解锁途中遇到 GC 停顿",
+	"a release while others wait":            "解锁时有进程在等待",
+	"a time limit on a slow network":         "网络很慢时限时等待",
+	"the holder crashes while another waits": "持有者崩溃，有进程在等待",
+	"the reply to TryLock is lost":           "加锁的响应丢失",
+	"the client sends a command twice":       "客户端自动重发命令",
+	"the work outlasts the lease":            "业务没执行完，锁先过期",
+	"the holder cannot reach Redis":          "持有者连不上 Redis",
+	"one connection never replies":           "一个连接始终没有响应",
+	"a long pause before a write":            "写入之前长时间暂停",
+	"a replica takes over without the lock":  "主从切换，锁还没同步",
+
+	// The roles of the packages.
+	"role":                    "职责",
+	"packages":                "包",
+	"engine":                  "引擎",
+	"check of a lock":         "检验锁",
+	"check of an application": "检验业务代码",
+	"code of users":           "用户的代码",
+	"servers and clock":       "服务器和时钟",
+	"more locks":              "其他锁",
+	"course and commands":     "课程和命令",
+	"output and documents":    "输出和文档",
+	"utilities":               "工具",
 }
 
 // Parts of the documents that other packages write.
 var _ = translate.Add(translate.Table{
-	"Runs: %s. %s, %s, %s cores of %s; Redis %s": "测量 $1 次。$2，$3，$5 $4 核，Redis $6",
-
 	"promises":                          "保证",
 	"every interleaving":                "所有执行顺序",
 	"schedules, or the one that breaks": "调度序列数，或者出错的调度序列",
 	"lock":                              "锁",
-	"commands to acquire it":            "加锁的命令数",
-	"commands to release it":            "解锁的命令数",
 	"states":                            "状态数",
 	"with make":                         "使用 make",
 	"without make":                      "不用 make",
@@ -99,5 +102,4 @@ var _ = translate.Add(translate.Table{
 
 	"what it does": "作用",
 	"stage":        "阶段",
-	"package":      "包",
 })

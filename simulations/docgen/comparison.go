@@ -2,6 +2,7 @@ package docgen
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -45,7 +46,7 @@ var steps = map[string]struct{ adds, suitableFor string }{
 }
 
 // stageComparison compares the stages: their code is counted, their behaviour is simulated, and their costs are
-// those that README.md has.
+// those that make bench has saved.
 func (g *Generator) stageComparison([]string) (string, error) {
 	stages := simulations.Stages()
 	readme := "README.md"
@@ -84,12 +85,12 @@ func (g *Generator) cells(name string, cell func(stage locks.Subject) string) []
 	return row
 }
 
-// meets returns the first of the races in which a lock breaks.
+// meets returns whether a lock holds in all of the races.
 func (g *Generator) meets(stage locks.Subject, races []string) string {
 	for _, race := range races {
 		switch g.verdict(race, stage) {
 		case verdict.Broken:
-			return broken + " `" + race + "`"
+			return broken
 		case verdict.NotOffered:
 			return g.word("no")
 		}
@@ -135,19 +136,25 @@ func (g *Generator) linesOfCode(folder string) (count int, err error) {
 	return count, nil
 }
 
-// costsOfStages returns a row with the second column of the measured costs in README.md.
+// costsOfStages returns a row with the relative times of a free lock, from the page about performance.
 func (g *Generator) costsOfStages() ([]string, error) {
-	table, err := g.copyMeasured([]string{"README.md", "costs"})
-	row := []string{g.word("[Cost](#costs)")}
+	const page = "simulations/docs/performance.md"
+	text, err := os.ReadFile(filepath.Join(g.Root, filepath.FromSlash(page)))
+	if err != nil {
+		return nil, err
+	}
+	_, table, _ := strings.Cut(string(text), "<!-- measured alone -->")
+	table, _, _ = strings.Cut(table, "<!-- end -->")
+	row := []string{g.word("Cost")}
 	for i := range simulations.Stages() {
 		_, after, found := strings.Cut(table, fmt.Sprintf("\n| stage%d | ", i+1))
-		cost, _, _ := strings.Cut(after, " |")
-		if err == nil && !found {
-			err = fmt.Errorf("the costs in README.md have no stage%d", i+1)
+		if !found {
+			return nil, fmt.Errorf("%s has no time of stage%d", page, i+1)
 		}
+		cost, _, _ := strings.Cut(after, " |")
 		row = append(row, cost)
 	}
-	return row, err
+	return row, nil
 }
 
 // markdownTable returns a table; its first row is the head.

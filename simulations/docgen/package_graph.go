@@ -12,13 +12,12 @@ import (
 // goPackage is a package under simulations, as go list describes it.
 type goPackage struct {
 	name    string // its folder under simulations, or simulations itself
-	doc     string // the first sentence of its comment
 	imports []string
 }
 
 // packages lists the packages under simulations, without exercises.
 func (g *Generator) packages() (all []goPackage, err error) {
-	list := exec.Command("go", "list", "-f", "{{.ImportPath}}\t{{.Doc}}\t{{join .Imports \" \"}}", "./simulations/...")
+	list := exec.Command("go", "list", "-f", "{{.ImportPath}}\t{{join .Imports \" \"}}", "./simulations/...")
 	list.Dir = g.Root
 	output, err := list.Output()
 	if err != nil {
@@ -29,8 +28,8 @@ func (g *Generator) packages() (all []goPackage, err error) {
 		if strings.Contains(fields[0], "/exercise") {
 			continue
 		}
-		p := goPackage{name: node(fields[0]), doc: fields[1]}
-		for _, imported := range strings.Fields(fields[2]) {
+		p := goPackage{name: node(fields[0])}
+		for _, imported := range strings.Fields(fields[1]) {
 			if strings.HasPrefix(imported, "redislocklab/simulations") {
 				p.imports = append(p.imports, node(imported))
 			}
@@ -53,10 +52,11 @@ func (g *Generator) packageGraph([]string) (string, error) {
 	}
 	text := "```mermaid\ngraph TD\n"
 	for _, from := range slices.Sorted(maps.Keys(imports)) {
-		for _, to := range imports[from] {
-			if indirect := func(next string) bool { return reaches(imports, next, to) }; !slices.ContainsFunc(imports[from], indirect) {
-				text += fmt.Sprintf("  %s --> %s\n", from, to)
-			}
+		direct := slices.DeleteFunc(slices.Clone(imports[from]), func(to string) bool {
+			return slices.ContainsFunc(imports[from], func(next string) bool { return reaches(imports, next, to) })
+		})
+		if len(direct) > 0 {
+			text += fmt.Sprintf("  %s --> %s\n", from, strings.Join(direct, " & "))
 		}
 	}
 	return text + "```\n", nil

@@ -3,7 +3,6 @@ package docgen
 import (
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 )
@@ -21,39 +20,30 @@ var roles = []struct{ name, packages string }{
 	{"utilities", "token stacktrace cputime sourcecode internal/apicheck"},
 }
 
-// packageTable says what each package does, grouped by role. It fails unless roles has exactly the existing packages.
+// packageTable lists the packages of each role. It fails unless roles has exactly the existing packages.
 func (g *Generator) packageTable([]string) (string, error) {
 	packages, err := g.packages()
 	if err != nil {
 		return "", err
 	}
-	unlisted := map[string]goPackage{}
+	unlisted := map[string]bool{}
 	for _, p := range packages {
-		unlisted[p.name] = p
+		unlisted[p.name] = true
 	}
-	text := "| role | package | what it does |\n|---|---|---|\n"
+	rows := [][]string{{g.word("role"), g.word("packages")}}
 	for _, role := range roles {
-		heading := role.name
+		var links []string
 		for name := range strings.FieldsSeq(role.packages) {
-			p, found := unlisted[name]
-			if !found {
+			if !unlisted[name] {
 				return "", fmt.Errorf("roles in docgen/package_table.go has the unknown package %s", name)
 			}
-			text += fmt.Sprintf("| %s | [%s](../%s) | %s |\n", heading, name, strings.TrimPrefix(name, "simulations"), p.purpose())
-			heading = ""
+			links = append(links, fmt.Sprintf("[%s](../%s)", name, strings.TrimPrefix(name, "simulations")))
 			delete(unlisted, name)
 		}
+		rows = append(rows, []string{g.word(role.name), strings.Join(links, g.word(", "))})
 	}
 	if len(unlisted) > 0 {
 		return "", fmt.Errorf("add %v to roles in docgen/package_table.go", slices.Sorted(maps.Keys(unlisted)))
 	}
-	return text, nil
-}
-
-// purpose is the first sentence of the package's comment, without its name.
-func (p goPackage) purpose() string {
-	name := path.Base(p.name)
-	text := strings.TrimPrefix(p.doc, "Package "+name+" ")
-	text = strings.TrimPrefix(text, strings.ToUpper(name[:1])+name[1:]+" ") // of a program
-	return strings.TrimSuffix(text, ".")
+	return markdownTable(rows), nil
 }

@@ -56,24 +56,5 @@ func structure(mark string) string {
 	if strings.HasPrefix(mark, "#") {
 		return mark[:strings.Index(mark, " ")]
 	}
-	return measured.ReplaceAllString(mark, "measured $1")
-}
-
-// A measured text is written once, and copied into other documents: "<!-- begin copy README.md costs -->"
-// repeats what follows "<!-- measured costs -->" in README.md.
-var measured = regexp.MustCompile(`<!-- (?:begin copy \S+|measured) (\S+) -->`)
-
-// copyMeasured returns a measured text of another document: args are the document and the name of the text.
-func (g *Generator) copyMeasured(args []string) (string, error) {
-	path, name := args[0], args[1]
-	text, err := os.ReadFile(filepath.Join(g.Root, filepath.FromSlash(path)))
-	if err != nil {
-		return "", err
-	}
-	_, after, found := strings.Cut(string(text), "<!-- measured "+name+" -->\n")
-	copied, _, ends := strings.Cut(after, "<!-- end -->")
-	if !found || !ends {
-		return "", fmt.Errorf("%s has no measured %s", path, name)
-	}
-	return g.head(copied), nil
+	return mark
 }

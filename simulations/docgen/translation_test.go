@@ -3,7 +3,6 @@ package docgen
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -17,12 +16,9 @@ func TestASectionInOneLanguageOnly(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(g.Root, name), []byte(text), 0o600))
 	}
 	write("README.md", "# Locks\n\n## Costs\n\n<!-- measured costs -->\n1\n<!-- end -->\n")
-	write("README.zh-CN.md", "# 锁\n\n## 代价\n\n<!-- begin copy README.md costs -->\n1\n<!-- end -->\n")
+	write("README.zh-CN.md", "# 锁\n\n## 代价\n\n<!-- measured costs -->\n1\n<!-- end -->\n")
 	require.NoError(t, g.compareTranslations())
 	require.NoError(t, g.Check())
-
-	write("README.md", "# Locks\n\n## Costs\n\n<!-- measured costs -->\n2\n<!-- end -->\n")
-	require.ErrorContains(t, g.Check(), "README.zh-CN.md", "a number has drifted")
 
 	for _, english := range []string{
 		"# Locks\n\n## Costs\n\n<!-- measured costs -->\n1\n<!-- end -->\n\n## More\n",
@@ -35,13 +31,9 @@ func TestASectionInOneLanguageOnly(t *testing.T) {
 	}
 }
 
-func TestEveryPackageIsDescribedInChinese(t *testing.T) {
-	page, err := os.ReadFile("../docs/architecture.zh-CN.md")
-	require.NoError(t, err)
-	rows := regexp.MustCompile(`(?m)^\|.*\| \[.*\]\(\.\./.*\) \| (.*) \|$`).FindAllStringSubmatch(string(page), -1)
-	require.NotEmpty(t, rows)
-	for _, row := range rows {
-		require.Regexp(t, `\p{Han}`, row[1], "translate it in chinese_packages.go")
+func TestEveryRoleIsTranslated(t *testing.T) {
+	for _, role := range roles {
+		require.Contains(t, chineseWords, role.name)
 	}
 }
 

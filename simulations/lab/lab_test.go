@@ -125,21 +125,20 @@ func TestMatrix(t *testing.T) {
 	require.ErrorContains(t, newLab(t).Run([]string{"matrix", "9"}, false), `no lock "9"`)
 }
 
-// The head of the table of verdicts in README.md has names that STAGE accepts.
+// The heads of the tables of verdicts have names that STAGE accepts.
 func TestColumnsOfTheStaircaseAreStages(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
-	require.NoError(t, err)
-	_, table, found := strings.Cut(string(readme), "<!-- begin stage-verdicts -->\n")
-	require.True(t, found)
-	head, _, _ := strings.Cut(table, "\n")
-	columns := strings.Split(strings.Trim(head, "| "), " | ")[1:]
-	require.Len(t, columns, 1+len(beyond.Columns()))
+	lockColumns := func(path, block string, skip int) []string {
+		page, err := os.ReadFile(path)
+		require.NoError(t, err)
+		_, table, found := strings.Cut(string(page), "<!-- begin "+block+" -->\n")
+		require.True(t, found)
+		head, _, _ := strings.Cut(table, "\n")
+		return strings.Split(strings.Trim(head, "| "), " | ")[skip:]
+	}
+	columns := append(lockColumns("../../README.md", "stage-verdicts", 2), lockColumns("../docs/races.md", "races", 3)...)
+	require.Len(t, columns, len(beyond.Columns()))
 	for i, name := range columns {
-		want, lock := error(exitStatus(1)), "article2/setnx-expire" // the only one that breaks
-		if i > 0 {
-			want, lock = nil, beyond.Columns()[i-1].Name
-		}
-		require.Contains(t, newLab(t).run(want, "race", "crash-before-expire", name), "crash-before-expire on "+lock)
+		require.Contains(t, newLab(t).run(nil, "race", "crash-before-expire", name), "crash-before-expire on "+beyond.Columns()[i].Name)
 	}
 }
 

@@ -1,6 +1,9 @@
 package peers
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // features says what each lock offers. peers_test.go checks what a run can show.
 type features struct {
@@ -21,6 +24,19 @@ func (f features) table() Table {
 		table.Rows = append(table.Rows, append([]string{row.name}, strings.Fields(row.locks)...))
 	}
 	return table
+}
+
+// ofLibraries returns the features without the locks of the lab, which come first. The result has no headings for a terminal.
+func (f features) ofLibraries() features {
+	first := slices.IndexFunc(f.names, func(name string) bool { return strings.HasPrefix(name, "redislock") })
+	if first < 0 {
+		return f
+	}
+	libraries := features{names: f.names[first:], notes: f.notes}
+	for _, row := range f.rows {
+		libraries.rows = append(libraries.rows, feature{row.name, strings.Join(strings.Fields(row.locks)[first:], " ")})
+	}
+	return libraries
 }
 
 // of returns the cells of a row.

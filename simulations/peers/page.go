@@ -23,7 +23,7 @@ func blocks() []block {
 		all = append(all,
 			block{g.name + "-limitations", func() string { return limitationTable(g.columns).Markdown() }},
 			block{g.name + "-reasons", func() string { return noteTable(g.findings).Markdown() }},
-			block{g.name + "-features", func() string { return g.features.table().Markdown() + "\n" + noteList(g.features.notes) }})
+			block{g.name + "-features", func() string { return g.features.ofLibraries().table().Markdown() + "\n" + noteList(g.features.notes) }})
 	}
 	return all
 }

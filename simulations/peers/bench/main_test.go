@@ -16,14 +16,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/peers"
 	"redislocklab/simulations/realredis"
 )
 
 // The test binary is the program of make bench. It starts its own servers.
 var (
 	measure = flag.Bool("measure", false, "measure, and print the tables (some minutes)")
-	save    = flag.Bool("save", false, "measure three times, and write the tables and the chart into the documents")
+	save    = flag.Bool("save", false, "write the tables and the chart into the documents")
 )
 
 func TestMain(m *testing.M) {
@@ -53,20 +52,10 @@ func TestMeasure(t *testing.T) {
 	if !*measure {
 		t.Skip("only for make bench")
 	}
-	var runs []results
-	for {
-		measured := run(t, 300, 20, []int{2, 8, 32, 128}, 2, 2*time.Second, 1000, lease)
-		fmt.Fprint(screen, measured, "\nGoals of the lab.\n\n", measured.targetTable())
-		runs = append(runs, measured)
-		if !*save || t.Failed() {
-			return
-		}
-		if len(runs) == 3 {
-			require.NoError(t, measured.save())
-			require.NoError(t, peers.SaveBlock("../../README.md", "costs", summary(runs)))
-			return
-		}
-		fmt.Fprintf(screen, "\nRun %d of 3.\n\n", len(runs)+1)
+	measured := run(t, 300, 20, []int{2, 8, 32, 128}, 2, 2*time.Second, 1000, lease)
+	fmt.Fprint(screen, measured, "\nGoals of the lab.\n\n", measured.targetTable())
+	if *save && !t.Failed() {
+		require.NoError(t, measured.save())
 	}
 }
 
@@ -80,11 +69,10 @@ func TestShortRun(t *testing.T) {
 	for _, name := range measured.absent {
 		require.Regexp(t, name+" +not measured", measured.aloneTable())
 	}
-	table := summary([]results{measured, measured, measured})
-	require.Regexp(t, `(?m)^\| stage5 \| \d+\.\d\d \| \d+\.\d \| \d+\.\d \|$`, table)
-	require.Regexp(t, `(?m)^\| stage1 \| \d+\.\d\d \|  \|  \|$`, table)
-	require.NotContains(t, table, "nil reply")
-	require.Contains(t, table, "Runs: 3. go")
+	saved := measured.extremes().handoffTable().Markdown()
+	require.Contains(t, saved, "| stage5 | 2 |")
+	require.Contains(t, saved, "| stage5 | 128 |")
+	require.NotContains(t, saved, "| stage5 | 32 |")
 	for _, a := range measured.alone {
 		commands := max(2, map[string]float64{"stage2": 3, "quorum": 6, "setnx-expire": 5}[a.name])
 		require.InDelta(t, commands+0.4, float64(a.traffic.commands)/a.pairs, 0.5, "%s; sometimes there is a renewal", a.name)

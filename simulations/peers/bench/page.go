@@ -2,6 +2,7 @@ package bench
 
 import (
 	"os"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations/peers"
@@ -13,9 +14,8 @@ func (r results) save() error {
 	for block, write := range map[string]func() string{
 		"machine": r.machineList,
 		"alone":   r.aloneTable().Markdown,
-		"handoff": r.handoffTable().Markdown,
+		"handoff": r.extremes().handoffTable().Markdown,
 		"held":    r.heldTable().Markdown,
-		"goals":   r.targetTable().Markdown,
 	} {
 		if err := peers.Save("performance", block, write); err != nil {
 			return err
@@ -34,4 +34,11 @@ func (r results) save() error {
 // machineList returns the machine and the versions as a list in Markdown.
 func (r results) machineList() string {
 	return translate.Lines("- " + strings.Join(machine(r.redis), "\n- ") + "\n")
+}
+
+// extremes returns the results with only the handoffs of the fewest and the most waiters. The chart shows the others.
+func (r results) extremes() results {
+	fewest, most := r.handoffs[0].waiters, r.handoffs[len(r.handoffs)-1].waiters
+	r.handoffs = slices.DeleteFunc(slices.Clone(r.handoffs), func(h handoff) bool { return h.waiters != fewest && h.waiters != most })
+	return r
 }

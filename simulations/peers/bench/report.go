@@ -78,37 +78,6 @@ func (r results) heldTable() peers.Table {
 	return table
 }
 
-// summary returns the table for the first page: medians of several runs.
-func summary(runs []results) string {
-	text := "| lock | Lock and Unlock | handoff, ms | commands per acquisition |\n|---|---|---|---|\n"
-	for i, a := range runs[0].alone {
-		if a.partial {
-			continue
-		}
-		next, commands := "", ""
-		for k, h := range runs[0].handoffs {
-			if h.name == a.name && h.waiters == 32 {
-				next = median("%.1f", runs, func(r results) float64 { return r.handoffs[k].p50 })
-				commands = median("%.1f", runs, func(r results) float64 { return r.handoffs[k].commands() })
-			}
-		}
-		text += fmt.Sprintf("| %s | %s | %s | %s |\n", a.name,
-			median("%.2f", runs, func(r results) float64 { return r.alone[i].ratio.median }), next, commands)
-	}
-	for _, name := range runs[0].absent {
-		text += fmt.Sprintf("| %s | not measured |  |  |\n", name)
-	}
-	return text + fmt.Sprintf("\nRuns: %d. %s\n", len(runs), machine(runs[0].redis)[0])
-}
-
-func median(format string, runs []results, figure func(results) float64) string {
-	var figures []float64
-	for _, r := range runs {
-		figures = append(figures, figure(r))
-	}
-	return fmt.Sprintf(format, spreadOf(figures).median)
-}
-
 func (h handoff) commands() float64 { return float64(h.traffic.commands) / h.times }
 
 // longest returns the longest wait, divided by the mean wait. ">" means that it had not ended.

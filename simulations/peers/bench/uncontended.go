@@ -12,7 +12,6 @@ import (
 // alone is the cost of Lock and Unlock without contention.
 type alone struct {
 	name        string
-	partial     bool
 	ratio       spread // relative to the floor in the same round
 	micros      spread
 	allocations float64
@@ -40,7 +39,7 @@ func uncontended(t *testing.T, all []contestant, addrs []string, rounds, pairs i
 		}
 	}
 	for i, c := range all {
-		a := alone{name: c.name, partial: c.partial, traffic: processes[i].wire.snapshot().since(before[i]), pairs: float64(rounds * pairs)}
+		a := alone{name: c.name, traffic: processes[i].wire.snapshot().since(before[i]), pairs: float64(rounds * pairs)}
 		var ratios, micros []float64
 		for round, duration := range seconds[i] {
 			ratios = append(ratios, duration/seconds[0][round])

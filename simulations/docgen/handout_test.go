@@ -1,0 +1,119 @@
+package docgen
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/alicebob/miniredis/v2"
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/realredis"
+)
+
+const handoutScript = `local visits = redis.call('GET', KEYS[1])
+if visits ~= false and tonumber(visits) >= tonumber(ARGV[1]) then
+  return 0
+end
+return redis.call('INCR', KEYS[1])
+`
+
+// The calls in the tables of the handout, and its script, are those that the tests below run.
+func TestHandoutShowsTestedCode(t *testing.T) {
+	source := readDocument(t, "simulations/docgen/handout_test.go")
+	for _, page := range []string{"handout.md", "handout.zh-CN.md"} {
+		text := strings.ReplaceAll(readDocument(t, "simulations/docs/"+page), "\r\n", "\n")
+		require.Contains(t, text, "```lua\n"+handoutScript+"```")
+		calls := regexp.MustCompile("(?m)^\\| `([^`]*\\))` \\|").FindAllStringSubmatch(text, -1)
+		require.NotEmpty(t, calls)
+		for _, call := range calls {
+			require.True(t, strings.Contains(source, call[1]), "%s: no test runs %s", page, call[1])
+		}
+	}
+}
+
+func TestHandoutOnRedis(t *testing.T) {
+	run := func(t *testing.T, client redis.UniversalClient) {
+		defer client.Close()
+		handoutKeys(t, client)
+		handoutLua(t, client)
+		handoutMessages(t, client)
+	}
+	t.Run("embedded", func(t *testing.T) {
+		run(t, redis.NewClient(&redis.Options{Addr: miniredis.RunT(t).Addr()}))
+	})
+	t.Run("real", func(t *testing.T) {
+		server := realredis.StartIfInstalled(t)
+		if server == nil {
+			t.Skip("needs redis-server")
+		}
+		run(t, server.Connect())
+	})
+}
+
+func handoutKeys(t *testing.T, client redis.UniversalClient) {
+	ctx, key, value, ttl := t.Context(), "greeting", rand.Text(), time.Hour
+	_, err := client.Get(ctx, key).Result()
+	require.True(t, errors.Is(err, redis.Nil))
+	for _, want := range []bool{true, false} {
+		created, err := client.SetNX(ctx, key, value, ttl).Result()
+		require.NoError(t, err)
+		require.Equal(t, want, created)
+	}
+	require.Equal(t, value, client.Get(ctx, key).Val())
+	left, err := client.PTTL(ctx, key).Result()
+	require.NoError(t, err)
+	require.InEpsilon(t, ttl.Seconds(), left.Seconds(), 0.5)
+	for _, want := range []int64{1, 0} {
+		changed, err := client.Do(ctx, "PEXPIRE", key, ttl.Milliseconds()).Int64()
+		require.NoError(t, err)
+		require.Equal(t, want, changed)
+		deleted, err := client.Del(ctx, key).Result()
+		require.NoError(t, err)
+		require.Equal(t, want, deleted)
+	}
+	require.Negative(t, client.PTTL(ctx, key).Val())
+}
+
+func handoutLua(t *testing.T, client redis.UniversalClient) {
+	ctx, key, source := t.Context(), "visits", handoutScript
+	script := redis.NewScript(source)
+	for _, want := range []int64{1, 2, 0} {
+		visits, err := script.Run(ctx, client, []string{key}, 2).Int64()
+		require.NoError(t, err)
+		require.Equal(t, want, visits)
+	}
+	for _, noResult := range []string{"return false", "local unused = 1"} {
+		require.ErrorIs(t, client.Eval(ctx, noResult, nil).Err(), redis.Nil)
+	}
+	require.Equal(t, "1000000000", client.Eval(ctx, "return ARGV[1]", nil, time.Second).Val())
+	require.Equal(t, int64(1), client.Eval(ctx, "if 0 then return 1 end", nil).Val())
+}
+
+func handoutMessages(t *testing.T, client redis.UniversalClient) {
+	ctx, channel := t.Context(), "news"
+	sub := client.Subscribe(ctx, channel)
+	defer sub.Close()
+	events := sub.ChannelWithSubscriptions()
+	require.IsType(t, &redis.Subscription{}, <-events)
+	require.NoError(t, client.Publish(ctx, channel, "").Err())
+	require.IsType(t, &redis.Message{}, <-events)
+}
+
+func TestHandoutContexts(t *testing.T) {
+	ctx, end := context.WithCancel(t.Context())
+	end()
+	parent := context.WithoutCancel(ctx)
+	work, cancel := context.WithCancelCause(parent)
+	require.NoError(t, work.Err())
+	cause := errors.New("too late")
+	d, f := time.Hour, func() { cancel(cause) }
+	time.AfterFunc(d, f).Reset(0)
+	<-work.Done()
+	require.Equal(t, cause, context.Cause(work))
+}

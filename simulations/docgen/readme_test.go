@@ -1,0 +1,55 @@
+package docgen
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations"
+)
+
+func readDocument(t *testing.T, path string) string {
+	text, err := os.ReadFile(filepath.Join("../..", path))
+	require.NoError(t, err)
+	return string(text)
+}
+
+// The README leads a learner to the course. Details belong in the pages.
+func TestReadmeIsShort(t *testing.T) {
+	const maxLines, firstScreen = 180, 24
+	for _, path := range []string{"README.md", "README.zh-CN.md"} {
+		text := readDocument(t, path)
+		require.LessOrEqual(t, strings.Count(text, "\n"), maxLines, path)
+		for _, command := range []string{"make stage1", "make exercise1"} {
+			before, _, _ := strings.Cut(text, command)
+			require.Less(t, strings.Count(before, "\n"), firstScreen, "%s: %s", path, command)
+		}
+	}
+}
+
+// The README has the only index of the pages.
+func TestReadmeLinksToEveryPage(t *testing.T) {
+	pages, err := filepath.Glob("../docs/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, pages)
+	english, translated := readDocument(t, "README.md"), readDocument(t, "README.zh-CN.md")
+	for _, page := range pages {
+		index := english
+		if strings.HasSuffix(page, chinese) {
+			index = translated
+		}
+		link := "(simulations/docs/" + filepath.Base(page) + ")"
+		require.True(t, strings.Contains(index, link), "the README has no link %s", link)
+	}
+}
+
+func TestEveryRaceHasASummary(t *testing.T) {
+	require.Len(t, summaries, len(simulations.Scenarios()))
+	for _, race := range simulations.Scenarios() {
+		require.Contains(t, summaries, race.Name)
+		require.Contains(t, chineseWords, summaries[race.Name])
+	}
+}
