@@ -36,7 +36,6 @@ func (g *Generator) blocks() map[string]Block {
 		"diff":          {Args: 3, More: true, Write: g.diff},
 		"file":          {Args: 1, Write: g.file},
 		"sql":           {Args: 1, More: true, Write: g.sql},
-		"test-output":   {Args: 2, Write: g.testOutput},
 		"package-graph": {Write: g.packageGraph},
 		"package-table": {Write: g.packageTable},
 

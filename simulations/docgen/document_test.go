@@ -15,7 +15,7 @@ import (
 func TestDocumentsHaveTheirBlocks(t *testing.T) {
 	want := map[string]string{
 		"Makefile":                            "make-help make-rules",
-		"README.md":                           "side-by-side stage-comparison shop-table stage-verdicts",
+		"README.md":                           "side-by-side stage-comparison stage-verdicts shop-table",
 		"simulations/docs/reading-a-run.md":   "timeline",
 		"simulations/docs/exercises.md":       "exercise",
 		"simulations/docs/judge-your-lock.md": "judge file file",

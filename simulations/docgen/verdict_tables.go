@@ -13,10 +13,13 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The tables show verdicts as symbols, because so many words are wider than a page.
 const holds, broken = "✅", "❌"
 
-var symbols = strings.NewReplacer(string(verdict.Holds), holds, string(verdict.Broken), broken)
+// withSymbols returns a table with symbols for the verdicts, because so many words are wider than a page.
+func withSymbols(rows [][]string) string {
+	symbols := strings.NewReplacer("| holds ", "| "+holds+" ", "| BROKEN ", "| "+broken+" ")
+	return symbols.Replace(markdownTable(rows))
+}
 
 // summaries say in a few words what happens in each race, for a reader who has not begun the lessons.
 var summaries = map[string]string{
@@ -49,15 +52,15 @@ var (
 
 // stageVerdicts is a table of the races on the five stages.
 func (g *Generator) stageVerdicts([]string) (string, error) {
-	return markdownTable(g.verdicts(simulations.Scenarios(), simulations.Stages(), summaryColumn)), nil
+	return withSymbols(g.verdicts(simulations.Scenarios(), simulations.Stages(), summaryColumn)), nil
 }
 
 // races is a table of the same races in detail, with the verdicts of the locks beyond the stages.
 func (g *Generator) races([]string) (string, error) {
-	return markdownTable(g.verdicts(simulations.Scenarios(), beyond.Subjects(), promiseColumn, whatColumn)), nil
+	return withSymbols(g.verdicts(simulations.Scenarios(), beyond.Subjects(), promiseColumn, whatColumn)), nil
 }
 
-// beyondVerdicts is a table of the races that no stage can take part in.
+// beyondVerdicts is a table of the races that no stage can take part in. It has words, because make beyond prints it.
 func (g *Generator) beyondVerdicts([]string) (string, error) {
 	return markdownTable(g.verdicts(beyond.Scenarios(), beyond.Subjects()[:2], whatColumn)), nil
 }
@@ -69,8 +72,8 @@ func (g *Generator) articleVerdicts([]string) (string, error) {
 	for i, name := range head[1:] {
 		head[i+1] = "`" + name + "`" // "owner" alone would be translated
 	}
-	rows := slices.DeleteFunc(all[1:], func(row []string) bool { return !slices.Contains(row, holds) })
-	return markdownTable(append([][]string{head}, rows...)), nil
+	rows := slices.DeleteFunc(all[1:], func(row []string) bool { return !slices.Contains(row, string(verdict.Holds)) })
+	return withSymbols(append([][]string{head}, rows...)), nil
 }
 
 // verdicts returns a row for each race: its name, the given columns, and a column for each lock, whose name STAGE accepts.
@@ -89,7 +92,7 @@ func (g *Generator) verdicts(races []world.Scenario, subjects []locks.Subject, c
 			row = append(row, g.word(c.cell(race)))
 		}
 		for _, s := range subjects {
-			row = append(row, symbols.Replace(string(simulations.Play(g.T, race, s).Verdict)))
+			row = append(row, string(simulations.Play(g.T, race, s).Verdict))
 		}
 		rows = append(rows, row)
 	}

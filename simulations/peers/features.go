@@ -1,14 +1,12 @@
 package peers
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
 // features says what each lock offers. peers_test.go checks what a run can show.
 type features struct {
 	names    []string // of the locks
 	headings []string // the same for a terminal: see Table
+	own      int      // how many of the first locks are those of the lab
 	rows     []feature
 	notes    []note
 }
@@ -26,15 +24,11 @@ func (f features) table() Table {
 	return table
 }
 
-// ofLibraries returns the features without the locks of the lab, which come first. The result has no headings for a terminal.
+// ofLibraries returns the features without the locks of the lab. The result has no headings for a terminal.
 func (f features) ofLibraries() features {
-	first := slices.IndexFunc(f.names, func(name string) bool { return strings.HasPrefix(name, "redislock") })
-	if first < 0 {
-		return f
-	}
-	libraries := features{names: f.names[first:], notes: f.notes}
+	libraries := features{names: f.names[f.own:], notes: f.notes}
 	for _, row := range f.rows {
-		libraries.rows = append(libraries.rows, feature{row.name, strings.Join(strings.Fields(row.locks)[first:], " ")})
+		libraries.rows = append(libraries.rows, feature{row.name, strings.Join(strings.Fields(row.locks)[f.own:], " ")})
 	}
 	return libraries
 }
@@ -53,6 +47,7 @@ func (f features) of(name string) []string {
 var goFeatures = features{
 	names:    []string{"1", "2", "3", "4", "5", "fenced", "quorum", "native", "redislock*", "redsync*", "rueidislock"},
 	headings: []string{"1", "2", "3", "4", "5", "fen-|ced", "quo-|rum", "na-|tive", "redis-|lock*", "red-|sync*", "rueidis|-lock"},
+	own:      8,
 	rows: []feature{
 		{"try", "yes yes yes yes yes yes yes yes yes yes yes"},
 		{"wait", "no no no yes yes yes no no yes yes yes"},
