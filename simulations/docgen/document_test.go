@@ -26,7 +26,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/architecture.md":    "package-table package-graph",
 		"simulations/docs/commands.md":        "commands without-make",
 		"simulations/docs/fencing.md":         "race sql sql sql sql",
-		"simulations/docs/postgres.md":        "code",
+		"simulations/docs/postgres.md":        "function",
 		"simulations/docs/quorum.md":          "race beyond-verdicts",
 		"simulations/docs/delex.md":           "diff",
 		"stage1_setnx/README.md":              "race code race race exploration-summary broken-races",
