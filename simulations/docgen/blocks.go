@@ -30,19 +30,15 @@ func (g *Generator) blocks() map[string]Block {
 		"article-verdicts": {Write: g.articleVerdicts},
 		"races":            {Write: g.races},
 		"promises":         {Write: promises},
-		"costs":            {Write: g.costs},
 
 		// Source code.
 		"code":          {Args: 1, More: true, Write: g.code},
 		"diff":          {Args: 3, More: true, Write: g.diff},
 		"file":          {Args: 1, Write: g.file},
+		"function":      {Args: 2, Write: g.function},
 		"sql":           {Args: 1, More: true, Write: g.sql},
-		"test-output":   {Args: 2, Write: g.testOutput},
 		"package-graph": {Write: g.packageGraph},
 		"package-table": {Write: g.packageTable},
-
-		// A copy from another document: its name, and the name of the measured text.
-		"copy": {Args: 2, Write: g.copyMeasured},
 
 		// The commands of the lab.
 		"make-help":    {Write: func([]string) (string, error) { return commands.MakeHelp(), nil }},

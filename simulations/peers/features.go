@@ -6,6 +6,7 @@ import "strings"
 type features struct {
 	names    []string // of the locks
 	headings []string // the same for a terminal: see Table
+	own      int      // how many of the first locks are those of the lab
 	rows     []feature
 	notes    []note
 }
@@ -23,6 +24,15 @@ func (f features) table() Table {
 	return table
 }
 
+// ofLibraries returns the features without the locks of the lab. The result has no headings for a terminal.
+func (f features) ofLibraries() features {
+	libraries := features{names: f.names[f.own:], notes: f.notes}
+	for _, row := range f.rows {
+		libraries.rows = append(libraries.rows, feature{row.name, strings.Join(strings.Fields(row.locks)[f.own:], " ")})
+	}
+	return libraries
+}
+
 // of returns the cells of a row.
 func (f features) of(name string) []string {
 	for _, row := range f.rows {
@@ -37,6 +47,7 @@ func (f features) of(name string) []string {
 var goFeatures = features{
 	names:    []string{"1", "2", "3", "4", "5", "fenced", "quorum", "native", "redislock*", "redsync*", "rueidislock"},
 	headings: []string{"1", "2", "3", "4", "5", "fen-|ced", "quo-|rum", "na-|tive", "redis-|lock*", "red-|sync*", "rueidis|-lock"},
+	own:      8,
 	rows: []feature{
 		{"try", "yes yes yes yes yes yes yes yes yes yes yes"},
 		{"wait", "no no no yes yes yes no no yes yes yes"},
