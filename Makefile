@@ -9,10 +9,13 @@ COMPILE := simulations/locklab/compile.sh
 # The lab prints this before its commands.
 export LAB_PROGRAM := make
 
+# This comes first, because it sets LAB_LANG and FAST_BUILD from their other spellings.
+include simulations/commands/variables.mk
+
 # The modules that make room packs, for computers without a network.
 MODULES := .build/modules
 ifneq ($(wildcard $(MODULES)),)
-export GOPROXY := file://$(CURDIR)/$(MODULES),$(shell go env GOPROXY)
+export GOPROXY := file://$(shell pwd | sed -f simulations/commands/url.sed)/$(MODULES),$(shell go env GOPROXY)
 endif
 
 # Compiling takes much less time without debug information, without inlining in the Redis clients, and with fewer
@@ -32,8 +35,9 @@ ALL_PACKAGES = $(shell go list -e ./... | grep -v /exercise)
 # Tests on real servers take minutes and have a target of their own: test-redis.
 PACKAGES = $(filter-out %/realredis,$(ALL_PACKAGES))
 
-# The built-in rules would look for a stage.c.
+# The built-in rules would look for a stage.c. GNU make 3.81 ignores the flag here, and needs the empty list.
 MAKEFLAGS += --no-builtin-rules
+.SUFFIXES:
 
 # What this file prints. The lab prints the rest.
 ifeq ($(filter zh%,$(LAB_LANG)),)
@@ -166,7 +170,26 @@ THEIRS = $${PROGRAM:+PROGRAM=$$PROGRAM}$${JAVA_LOCK:+JAVA_LOCK=$$JAVA_LOCK JAVA_
 # begin make-rules
 TARGETS := stage% diff% shop exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
 .PHONY: shop progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
-export ACTORS CASE EXPIRIES FAULTS FORMAT HANDLER JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SCHEDULE SHOW STAGE
+VARIABLES := ACTORS CASE EXPIRIES FAULTS FORMAT HANDLER JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SAVE SCHEDULE SHOW STAGE
+export $(VARIABLES)
+TOOL_VARIABLES := GO% CGO_% CC CXX %PATH %HOME %_PROXY %_proxy LC_% TERM TMPDIR TZ SHELL REQUIRE_% JAVA_TOOL_OPTIONS NODE_%
+READS_stage := SHOW
+READS_diff := SHOW
+READS_shop := HANDLER CASE SHOW
+READS_exercise := RACE SCHEDULE
+READS_hint := N
+READS_race := RACE STAGE
+READS_matrix := STAGE
+READS_report := STAGE SCHEDULE
+READS_peers := RACE SAVE
+READS_explore := STAGE ACTORS EXPIRIES FAULTS SAMPLE
+READS_replay := STAGE SCHEDULE ACTORS PROMISES
+READS_play := STAGE MOVES ACTORS EXPIRIES FAULTS PROMISES
+READS_judge := LOCK PROGRAM JAVA_LOCK JAVA_CP ACTORS EXPIRIES FAULTS PROMISES FORMAT RULES
+READS_replay-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP RACE SCHEDULE PROMISES ACTORS
+READS_play-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP MOVES ACTORS EXPIRIES FAULTS PROMISES
+READS_report-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP ACTORS EXPIRIES FAULTS PROMISES
+READS_bench := SAVE
 
 stage%: lab
 	@$(LAB) lesson "$*" "$$SHOW"
@@ -216,6 +239,8 @@ docs: lab
 growth: lab
 	@$(LAB) growth
 # end
+
+$(strip $(CHECK_COMMAND_LINE))
 
 # play, replay and report take a lock of the lab (STAGE) or one of the user. In a terminal, a lost game is no error.
 play: lab
@@ -282,7 +307,7 @@ ROOM = .build/room
 room:
 	@echo '$(PACK)' >&2
 	@rm -rf $(ROOM) && mkdir -p $(ROOM)/lab/.build && git archive HEAD | tar -x -C $(ROOM)/lab
-	@GOMODCACHE=$(CURDIR)/$(ROOM)/cache go mod download -modcacherw
+	@GOMODCACHE="$$PWD/$(ROOM)/cache" go mod download -modcacherw
 	@mv $(ROOM)/cache/cache/download $(ROOM)/lab/$(MODULES)
 	@tar -C $(ROOM) -czf .build/lab.tar.gz lab && rm -rf $(ROOM) && ls -sh .build/lab.tar.gz
 

@@ -81,7 +81,7 @@ func help(table []Command, language func(string) string, commandLine func(Comman
 // MakeRules returns the rules of all targets that run one command of the lab. Targets that choose between
 // two commands are written by hand.
 func MakeRules() string {
-	var targets, variables, all []string
+	var targets, all []string
 	rules := ""
 	for i, c := range table {
 		if c.Target != "" && !slices.Contains(all, c.Target) {
@@ -97,7 +97,6 @@ func MakeRules() string {
 				if value = "$$" + strings.Join(names, "$$"); arg == theirs {
 					value = "$(THEIRS)"
 				}
-				variables = append(variables, names...)
 			}
 			recipe += ` "` + value + `"`
 		}
@@ -106,9 +105,23 @@ func MakeRules() string {
 			rules += fmt.Sprintf("\n%s: lab\n\t%s\n", c.Target, recipe)
 		}
 	}
-	slices.Sort(variables)
-	return fmt.Sprintf("TARGETS := %s\n.PHONY: %s\nexport %s\n%s",
-		strings.Join(all, " "), strings.Join(targets, " "), strings.Join(slices.Compact(variables), " "), rules)
+	return fmt.Sprintf("TARGETS := %s\n.PHONY: %s\n%s%s", strings.Join(all, " "), strings.Join(targets, " "), variableLists(), rules)
+}
+
+// variableLists returns the lists with which variables.mk checks the command line.
+func variableLists() string {
+	text := "VARIABLES := " + strings.Join(slices.Sorted(slices.Values(variablesOf(table...))), " ") + "\nexport $(VARIABLES)\n"
+	text += "TOOL_VARIABLES := " + strings.Join(toolVariables, " ") + "\n"
+	for _, c := range table {
+		name := strings.TrimSuffix(c.Target, "%")
+		if c.Name == name+"-lock" {
+			name = c.Name
+		}
+		if names := variablesOf(c); names != nil {
+			text += "READS_" + name + " := " + strings.Join(names, " ") + "\n"
+		}
+	}
+	return text
 }
 
 // arguments names all arguments in their order.

@@ -14,16 +14,26 @@ var ErrUnknown = errors.New("there is no command")
 var numbered = regexp.MustCompile(`^([a-z]+)(\d+)$`)
 
 // folder matches an argument that can only be a folder. No stage has such a name.
-var folder = regexp.MustCompile(`^(\.\.?([/\\]|$)|/|[A-Za-z]:[/\\])`)
+var folder = regexp.MustCompile(`^((\.\.?|~)([/\\]|$)|/|[A-Za-z]:[/\\])`)
+
+// address matches the address of a server. It may contain a password, so no error may quote it.
+var address = regexp.MustCompile(`://|^[^/\\]*:[^/\\]*@`)
+
+var errAddress = errors.New("the address of a server needs its name, without spaces: REDIS_URL=redis://...")
 
 // Parse returns the command that words name, and the values of its arguments. The words are those after the name of the
 // lab's program, or after make: "replay", "LOCK=../lock", "SCHEDULE=AAAtBA" is the same as "replay-lock", "../lock", "AAAtBA".
+// The name of a variable may be in any case, and singular or plural. Settings takes environment variables out of the words.
 func Parse(words []string) (Command, []string, error) {
-	at := slices.IndexFunc(words, func(word string) bool { return !named.MatchString(word) })
+	words = respell(words)
+	at := slices.IndexFunc(words, func(word string) bool { return variable(word) == "" })
 	if at < 0 {
-		return Command{}, nil, fmt.Errorf("%w %q", ErrUnknown, strings.Join(words, " "))
+		return Command{}, nil, fmt.Errorf("%w: only variables are given", ErrUnknown)
 	}
 	name, given := words[at], slices.Concat(words[:at], words[at+1:])
+	if address.MatchString(name) {
+		return Command{}, nil, errAddress
+	}
 	if parts := numbered.FindStringSubmatch(name); parts != nil { // "stage3" is "stage", "3"
 		if c, _ := Find(parts[1]); slices.Contains(c.Args, inTarget) {
 			name, given = parts[1], append(parts[2:], given...)
@@ -45,28 +55,34 @@ func Parse(words []string) (Command, []string, error) {
 	return c, values, err
 }
 
-var named = regexp.MustCompile(`^[A-Z_]+=`)
-
 // variable returns the name of an argument that is given by its name, and "" for others.
-func variable(given string) string { return strings.TrimSuffix(named.FindString(given), "=") }
+func variable(given string) string {
+	name, _ := cutVariable(given)
+	return name
+}
 
 // Arguments returns the value of every argument of the command; one that was not given is "". Each can be given by its
 // name, as in FORMAT=json. A value without a name is that of the first argument that has none yet.
 func (c Command) Arguments(given []string) ([]string, error) {
-	given = joinJava(given)
+	given = joinJava(respell(given))
 	values, isSet := make([]string, len(c.Args)), make([]bool, len(c.Args))
 	for _, arg := range given {
-		name, value := variable(arg), arg
+		name, value := cutVariable(arg)
+		_, isProgram := CutProgram(arg)
+		if isProgram { // the name is a part of its value
+			value = arg
+		}
 		i := slices.Index(isSet, false)
 		if name != "" {
 			i = slices.IndexFunc(c.Args, func(a Arg) bool { return slices.Contains(a.variables(), name) })
-			if _, isProgram := CutProgram(arg); !isProgram { // the name is a part of its value
-				value = arg[len(name)+1:]
-			}
 		}
 		switch {
 		case i < 0 && name != "":
-			return nil, fmt.Errorf("%s has no argument %s; its arguments: %s", c.Name, name, c.arguments())
+			return nil, c.noArgument(name)
+		case name == "JAVA_CP": // joinJava has found no class
+			return nil, errors.New("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
+		case address.MatchString(value) && !isProgram:
+			return nil, errAddress
 		case i < 0:
 			return nil, fmt.Errorf("%s has at most %d arguments: %s", c.Name, len(c.Args), c.arguments())
 		case isSet[i]:
@@ -84,4 +100,17 @@ func (c Command) Arguments(given []string) ([]string, error) {
 		return nil, fmt.Errorf("%s needs more arguments: %s", c.Name, strings.Join(missing, ", "))
 	}
 	return values, nil
+}
+
+// noArgument returns the error for a variable that the command does not read. It never shows the value.
+func (c Command) noArgument(name string) error {
+	forLock, _ := Find(c.Name + "-lock")
+	right := nearest(name, append(variablesOf(c, forLock), settings...))
+	switch {
+	case right != "" && right != name && !slices.Contains(variablesOf(table...), name):
+		return fmt.Errorf("there is no variable %s; the nearest name is %s", name, right)
+	case len(c.Args) == 0:
+		return fmt.Errorf("%s has no argument %s", c.Name, name)
+	}
+	return fmt.Errorf("%s has no argument %s; its arguments: %s", c.Name, name, c.arguments())
 }

@@ -48,7 +48,7 @@ func TestParse(t *testing.T) {
 		require.Equal(t, want, c.Name+" "+strings.Join(values, " "), line)
 	}
 	for line, want := range map[string]string{
-		"dance": `no command "dance"`, "race3": `no command "race3"`, "STAGE=2": `no command "STAGE=2"`, "peers": "run make peers in a clone",
+		"dance": `no command "dance"`, "race3": `no command "race3"`, "STAGE=2": "only variables", "peers": "run make peers in a clone",
 		"stage": "needs more arguments", "stage3 4 5": "at most", "replay LOCK=x STAGE=2": "no argument STAGE",
 	} {
 		_, _, err := Parse(strings.Fields(line))

@@ -89,7 +89,7 @@ var table = []Command{
 			{Args: []string{"2", "AAAtBA"}, Note: "write that page with one more run"},
 		},
 	}, {
-		Group: "Races", Target: "peers",
+		Group: "Races", Target: "peers", Args: []Arg{"RACE", "SAVE"},
 		Examples: []Example{{
 			Help:        "test redsync and other libraries",
 			WithoutMake: "in `simulations/peers`: `go test -c -o peers.exe .` and `./peers.exe \"-test.run=TestShow\" -show all`",
@@ -189,7 +189,7 @@ var table = []Command{
 	},
 
 	{
-		Group: "Costs", Target: "bench",
+		Group: "Costs", Target: "bench", Args: []Arg{"SAVE"},
 		Examples: []Example{{
 			Help:        "measure each lock: minutes",
 			WithoutMake: "(not on Windows) in `simulations/peers`: `go test -c -o bench.test ./bench` and `./bench.test -test.run TestMeasure -measure`",

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -69,6 +70,9 @@ func parseLock(folder, actors, expiries, faults, promises string) (lock userlock
 	if folder == "" {
 		return lock, errors.New("LOCK is missing: " + commands.MakeExample("judge"))
 	}
+	if folder, err = expandHome(folder); err != nil {
+		return lock, err
+	}
 	if program, found := commands.CutProgram(folder); found {
 		lock.Program = program
 	} else {
@@ -83,4 +87,33 @@ func parseLock(folder, actors, expiries, faults, promises string) (lock userlock
 	}
 	lock.Bounds.Check, err = parsePromises(promises)
 	return lock, err
+}
+
+// expandHome replaces "~" by the home folder in the folder of a lock, or in each entry of its class path. Most shells do
+// not do that after "LOCK=". The command of PROGRAM stays as it is, because a shell runs it.
+func expandHome(lock string) (string, error) {
+	class, classPath, isJava := commands.CutJava(lock)
+	if !isJava {
+		return fromHome(lock)
+	}
+	entries := strings.Split(classPath, string(filepath.ListSeparator))
+	for i, entry := range entries {
+		var err error
+		if entries[i], err = fromHome(entry); err != nil {
+			return "", err
+		}
+	}
+	return commands.Java(class, strings.Join(entries, string(filepath.ListSeparator))), nil
+}
+
+// fromHome replaces a first element "~" of a path.
+func fromHome(path string) (string, error) {
+	if path != "~" && !strings.HasPrefix(filepath.ToSlash(path), "~/") {
+		return path, nil
+	}
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return "", errors.New("the home folder is unknown: type the path without ~")
+	}
+	return home + path[1:], nil
 }

@@ -71,7 +71,9 @@ func TestCommandsRefuseBadArguments(t *testing.T) {
 	for args, want := range map[string]string{
 		"lesson 1 all": "there is no SHOW=all", "explore ": "STAGE is missing", "replay 2 ": "SCHEDULE is missing", "replay 2 AA 2 safe": "no promise",
 		"explore 3 2 1 0 soon": "SAMPLE=soon", "explore STAGE=3 COLOUR=red": "no argument COLOUR", "explore 3 STAGE=2": "two values",
-		"replay-lock lock ": "SCHEDULE or RACE", "play 2 A 5": "ACTORS=5",
+		"play stag=2": "the nearest name is STAGE", "progress N=1": "no argument N", "STAGE=2": "only variables", "judge JAVA_CP=x": "JAVA_LOCK is missing",
+		"explore 3 redis://redis.invalid": "needs its name",
+		"replay-lock lock ":               "SCHEDULE or RACE", "play 2 A 5": "ACTORS=5",
 		"lesson": "", "lesson 6": `no stage "6": they are 1 to 5`, "lesson 1 2": "", "diff 1": "stage 1 is the first", "diff x": "no stage", "dance": "",
 		"race gc-pause ": "STAGE is missing", "race no-race 2": "no race", "race gc-pause": "STAGE is missing",
 		"exercise 15": `there is no exercise "15": they are 1 to 14`, "exercise ": "", "exercise 1 no-race": "no race \"no-race\"; RACE is one of:\n  crash-before-expire\n  misdelete\n", "exercise": "", "hint 15 ": "", "hint 1 4": "",

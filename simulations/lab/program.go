@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -22,6 +23,7 @@ import (
 // because the controlled clock of testing/synctest needs a *testing.T.
 func Main(args []string) {
 	userlock.Main()
+	args = applySettings(args, os.Stderr)
 	if len(args) > 0 && strings.HasPrefix(args[0], "-") || slices.Contains(args, "--help") || slices.Contains(args, "-h") {
 		args = []string{"help"}
 	}
@@ -38,6 +40,22 @@ func Main(args []string) {
 		}
 		os.Exit(status)
 	}}}, nil, nil)
+}
+
+// applySettings moves settings such as REDIS_URL from the arguments into the environment, as make does, and returns the
+// other arguments. Afterwards LAB_LANG is "zh" or "en", also for the processes that the lab starts.
+func applySettings(args []string, notices io.Writer) []string {
+	environment, args := commands.Settings(args)
+	for name, value := range environment {
+		os.Setenv(name, value)
+	}
+	language := strings.ToLower(os.Getenv("LAB_LANG"))
+	translate.Use(language)
+	if language != "" && !strings.HasPrefix(language, translate.Language()) {
+		fmt.Fprintln(notices, "LAB_LANG can be zh, for Chinese, or en. The output is in English.")
+	}
+	os.Setenv("LAB_LANG", translate.Language())
+	return args
 }
 
 // runCommand runs the command of the program, and returns the exit status.

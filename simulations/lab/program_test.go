@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/sourcecode"
+	"redislocklab/simulations/translate"
 )
 
 func TestProgramName(t *testing.T) {
@@ -44,4 +45,39 @@ func TestCommandsThatChangeFilesNeedAClone(t *testing.T) {
 	lab := Lab{T: t, Dir: t.TempDir()}
 	require.NoError(t, lab.findSource(commands.Clone))
 	require.Equal(t, repository, lab.Root)
+}
+
+func TestSettingsCanBeArguments(t *testing.T) {
+	t.Cleanup(func() { translate.Use("") })
+	for typed, want := range map[string]struct{ language, notice string }{
+		"LAB_LANG=ZH": {"zh", ""}, "lab_lang=zh-CN": {"zh", ""}, "LAB_LANG=EN_us": {"en", ""}, "LAB_LANG=": {"en", ""},
+		"LAB_LANG=cn": {"en", "LAB_LANG can be zh, for Chinese, or en. The output is in English.\n"},
+	} {
+		t.Setenv("LAB_LANG", "zh")
+		t.Setenv("REDIS_URL", "")
+		var notices strings.Builder
+		args := applySettings([]string{typed, "judge", "./lock", "REDIS_URL=redis://redis.invalid"}, &notices)
+		require.Equal(t, []string{"judge", "./lock"}, args)
+		require.Equal(t, "redis://redis.invalid", os.Getenv("REDIS_URL"))
+		require.Equal(t, want.language, os.Getenv("LAB_LANG"), typed)
+		require.Equal(t, want.notice, notices.String(), typed)
+	}
+}
+
+func TestTildeIsTheHomeFolder(t *testing.T) {
+	home := filepath.Join(t.TempDir(), "my home")
+	t.Setenv("HOME", home)
+	t.Setenv("USERPROFILE", home)
+	classPath := func(entries ...string) string {
+		return commands.Java("C", strings.Join(entries, string(filepath.ListSeparator)))
+	}
+	for typed, want := range map[string]string{
+		"~": home, "~/lock": home + "/lock", "~lock": "~lock", "./~/lock": "./~/lock",
+		classPath("~/classes", "a~/b", "~/lib/*"): classPath(home+"/classes", "a~/b", home+"/lib/*"),
+		commands.Program("~/adapter"):             "~/adapter", // for its shell
+	} {
+		lock, err := parseLock(typed, "", "", "", "")
+		require.NoError(t, err, typed)
+		require.Equal(t, want, lock.Folder+lock.Program)
+	}
 }

@@ -3,7 +3,7 @@
 # With -test, that includes the imports of their tests. Errors are left to the caller's go build or go test, which finds
 # them again.
 case $LAB_LANG in
-zh*)
+[Zz][Hh]*)
 	download='正在下载：第 %s 个模块，共 %s 个' compile='正在编译：第 %s 个包，共 %s 个'
 	advice='有模块下载失败。请检查网络和 GOPROXY，见 simulations/docs/workshop.zh-CN.md。'
 	;;

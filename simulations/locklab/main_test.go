@@ -70,6 +70,8 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 		{empty, "dance", 1, `there is no command "dance"`},
 		{empty, "race gc-pause 2", 1, "gc-pause on stage2_owner_token: BROKEN"},
 		{shop, "race RACE=gc-pause STAGE=3", 0, "gc-pause on stage3_lua: holds"},
+		{shop, "race races=gc-pause --stage=3 LAB_LANG=ZH", 0, "通过"},
+		{shop, "race gc-pause 3 REDIS_URL=nonsense", 1, "REDIS_URL must have the form"},
 		{shop, "explore 3", 0, "holds   owner-only"},
 		{shop, "replay 2 AAAtBA", 0, "A deleted the lock that B holds"},
 		{shop, "play 2 aaa", 6, ""},

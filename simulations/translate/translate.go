@@ -62,8 +62,9 @@ func Add(table Table) struct{} {
 	return struct{}{}
 }
 
-// Use sets the language of the output: "zh", or anything that begins with it, for Chinese. No run may be in progress.
-func Use(language string) { chinese.Store(strings.HasPrefix(language, "zh")) }
+// Use sets the language of the output: "zh", or anything that begins with it in any case, for Chinese. No run may be in
+// progress.
+func Use(language string) { chinese.Store(strings.HasPrefix(strings.ToLower(language), "zh")) }
 
 // Chinese reports whether the output is Chinese.
 func Chinese() bool { return chinese.Load() }

@@ -24,3 +24,11 @@ func TestText(t *testing.T) {
 		require.Equal(t, want, Text(english))
 	}
 }
+
+func TestLanguageInAnyCase(t *testing.T) {
+	t.Cleanup(func() { Use("") })
+	for language, want := range map[string]string{"zh": "zh", "ZH": "zh", "Zh-cn": "zh", "": "en", "EN": "en", "de": "en"} {
+		Use(language)
+		require.Equal(t, want, Language(), language)
+	}
+}
