@@ -51,7 +51,7 @@ func spellings(name string) []string {
 		otherNumber = stem
 	}
 	lower := strings.ToLower(name)
-	return slices.Compact(some(lower, strings.ReplaceAll(lower, "_", "-"), name[:1] + lower[1:], otherNumber, strings.ToLower(otherNumber)))
+	return slices.Compact(some(lower, strings.ReplaceAll(lower, "_", "-"), name[:1]+lower[1:], otherNumber, strings.ToLower(otherNumber)))
 }
 
 // mistakes returns a name with a missing, a doubled, a wrong and a swapped letter. One letter alone has no near misses.
@@ -59,7 +59,7 @@ func mistakes(name string) []string {
 	if len(name) == 1 {
 		return nil
 	}
-	return some(name[:1] + name[2:], name[:2] + name[1:], strings.ToLower(name[:1] + "Q" + name[2:]), name[1:2] + name[:1] + name[2:])
+	return some(name[:1]+name[2:], name[:2]+name[1:], strings.ToLower(name[:1]+"Q"+name[2:]), name[1:2]+name[:1]+name[2:])
 }
 
 // forEachVariable calls test for each variable of the table, with a command that reads it and its other required arguments.

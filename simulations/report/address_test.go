@@ -25,7 +25,7 @@ func TestAddressesOpenWhatTheyName(t *testing.T) {
 		"schedule=AAAtBA&lock=stage2_owner_token&step=8": "AAAtBA on stage2_owner_token: BROKEN",
 		"":                                     "gc-pause on stage2_owner_token: BROKEN gc-pause on stage3_lua: holds",
 		"races":                                "gc-pause on stage2_owner_token: BROKEN gc-pause on stage3_lua: holds",
-		gcPause + "&step=10":                   "there is no step “10”; the steps are 1 to 9",
+		gcPause + "&step=0":                    "there is no step “0”; the steps are 1 to 9",
 		gcPause + "&step=1.5":                  "there is no step “1.5”",
 		gcPause + "&step=":                     "there is no step “”",
 		gcPause + "&stop=7":                    "“stop” is not a parameter",
@@ -47,7 +47,7 @@ func TestAddressesOpenWhatTheyName(t *testing.T) {
 		shopPause + "&beside=stage3_lua":       "this report has no handler “stage3_lua”",
 		shopPause + "&beside=stage3":           "stage3 cannot be compared with itself",
 		shopPause + "&lock=stage3_lua":         "a run of the shop has no race, schedule or lock",
-		shopPause + "&step=99":                 "there is no step “99”",
+		shopPause + "&step=x":                  "there is no step “x”",
 		"%":                                    "“%” is not a parameter",
 		"race=%zz&lock=stage3_lua":             "it cannot be decoded",
 	} {

@@ -10,8 +10,7 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// chinesePage has the Chinese texts of the page and its script, each after the English one. Messages about an
-// invalid address stay English.
+// chinesePage has the Chinese texts of the page and its script, each after the English one.
 var chinesePage = []string{
 	`<html lang="en">`, `<html lang="zh-CN">`,
 	`Redis locks: every race, step by step`, `Redis 锁：一步一步看每个故障场景`,
@@ -30,6 +29,7 @@ lease may end too early for its holder, and reports the simplest run that breaks
 	`aria-label="Steps"`, `aria-label="步骤"`,
 	`>First<`, `>第一步<`, `>← Back<`, `>← 上一步<`, `>Next →<`, `>下一步 →<`, `>Last<`, `>最后一步<`, `>! Violation<`, `>! 出错处<`,
 	`>Compare: <`, `>对比：<`,
+	`aria-label="Sections"`, `aria-label="栏目"`, `>Races:<`, `>故障场景：<`,
 	`aria-label="Highlights"`, `aria-label="重点场景"`, `>Next race →<`, `>下一个场景 →<`,
 	`>All races ↓<`, `>所有场景 ↓<`, `>All races<`, `>所有场景<`, `>All steps<`, `>所有步骤<`,
 	`>In between: `, `>这期间：`,
@@ -39,12 +39,17 @@ lease may end too early for its holder, and reports the simplest run that breaks
 	`<p>* 这把锁不保证能应对这个场景，所以不影响结论。</p>`,
 	`<p>The explorer has tried {{text .Bounds}}. It reports the simplest run that breaks a promise of the lock.</p>`,
 	`<p>探索器的范围：{{text .Bounds}}。这里给出违反保证的最简单的一次运行。</p>`,
-	`<p>How to read a picture: time runs downwards and is not to scale; each step shows its time. The bar in the lane of
-Redis is the lease, which becomes narrower until it ends. A solid bar beside a process: the process holds the lock. A
-hatched bar in the same colour: the process believes that it holds the lock, but it does not. A grey hatched bar: the
-process is paused. A bar in the lane of the resource: the process is in the critical section. A red background marks the
-two steps that together break the promise. Keys: ← → Home End, and ! for the violation.</p>`,
-	`<p>怎么看图：时间从上往下，不按比例，每一步都标有时刻。Redis 一列的粗条是租约，越接近过期越窄。进程旁边的实心条：进程持有锁。同色斜线：进程以为自己持有锁，其实没有。灰色斜线：进程暂停。资源一列的条：进程在临界区里。红色背景标出共同违反保证的两步。按键：← → Home End，! 跳到出错处。</p>`,
+	`<p>Time runs downwards and is not to scale; each step shows its time. Keys: ← → Home End, and ! for the violation.</p>`,
+	`<p>时间从上往下，不按比例，每一步都标有时刻。按键：← → Home End，! 跳到出错处。</p>`,
+	`aria-label="Legend"`, `aria-label="图例"`,
+	`>the lease, which narrows until it ends`, `>租约，越接近过期越窄`,
+	`>beside a process: it holds the lock`, `>进程旁边：持有锁`,
+	`>it only thinks that it holds the lock`, `>以为自己持有锁，其实没有`,
+	`>the process is paused`, `>进程暂停`,
+	`>under “resource”: in the critical section`, `>“资源”一列：进程在临界区里`,
+	`>a crash, or a lost or refused message`, `>崩溃，或者消息丢失、被拒绝`,
+	`>the steps that break the promise`, `>违反保证的步骤`,
+	`>each process has its own colour`, `>每个进程一种颜色`,
 
 	"`${run.name}: nothing yet`", "`${run.name}：还没有事件`",
 	"'The lock is free.'", "'锁空闲。'",
@@ -60,7 +65,7 @@ func inLanguage(source string) string {
 	if !translate.Chinese() {
 		return source
 	}
-	return strings.NewReplacer(slices.Concat(chineseGame, chineseShop, chinesePage)...).Replace(source)
+	return strings.NewReplacer(slices.Concat(chineseAddress, chineseGame, chineseShop, chinesePage)...).Replace(source)
 }
 
 // chineseSentence is Sentence in Chinese.

@@ -4,23 +4,27 @@
 const games = JSON.parse(byID('games')?.textContent ?? '[]');
 
 // parseGame returns the game that a fragment names: the lock, the moves, and where they lead. It returns undefined if the
-// fragment names no game. An invalid one throws an error that says what is wrong.
+// fragment names no game. An invalid one throws an error that says what is wrong. The game stops before a move that is
+// not possible, because the lock may have changed since the address was saved.
 function parseGame(fragment) {
   if (!fragment.startsWith('play=')) return undefined;
   const { play, moves = '', ...others } = parseParameters(fragment);
   if (Object.keys(others).length) throw Error(`“${Object.keys(others)[0]}” is not a parameter of the game`);
   const game = games.find(({ lock }) => lock === play);
   if (!game) throw Error(`there is no game with the lock “${play}”`);
-  const steps = moves.match(/[A-D]\d*|t/g) ?? [], path = [];
+  const steps = moves.match(/[A-D]\d*|t/g) ?? [], path = [], notes = [];
   if (steps.join('') !== moves) throw Error(`“${moves}” is not a list of moves`);
   let at = 0;
   for (const [i, step] of steps.entries()) {
     const move = game.states[at].moves?.find(candidate => candidate.step === step);
-    if (!move) throw Error(`move ${i + 1}, “${step}”, is not possible there`);
+    if (!move) {
+      notes.push(`Move ${i + 1}, “${step}”, is not possible in this version of the game. You see the game before that move.`);
+      break;
+    }
     path.push(move);
     at = move.next;
   }
-  return { game, path, state: game.states[at], at };
+  return { game, path, state: game.states[at], at, notes };
 }
 
 // solve returns the fewest moves from a state to a violation; undefined: there are none.

@@ -69,10 +69,9 @@ func TestGameAddresses(t *testing.T) {
 	c.visit("races")
 	require.Equal(t, []string{"#races", "footer"}, run[[]string](c, readVisible))
 	for address, problem := range map[string]string{
-		"play=none":                            "no game with the lock",
-		"play=stage2_owner_token&moves=AAAAAA": "move 5, “A”, is not possible",
-		"play=stage2_owner_token&moves=<b>":    "not a list of moves",
-		"play=stage2_owner_token&lock=2":       "not a parameter of the game",
+		"play=none":                         "no game with the lock",
+		"play=stage2_owner_token&moves=<b>": "not a list of moves",
+		"play=stage2_owner_token&lock=2":    "not a parameter of the game",
 	} {
 		c.open(file, address)
 		require.Contains(t, run[string](c, `document.getElementById('error').textContent`), problem)

@@ -71,7 +71,7 @@ func pageTemplates() *template.Template {
 // Write writes the page as HTML. All texts of the runs are escaped.
 func (p Page) Write(out io.Writer) error {
 	colours := fmt.Sprintf(":root { %s }\n@media (prefers-color-scheme: dark) { :root { %s } }\n", picture.Light, picture.Dark)
-	script := stateScript + inLanguage(gameScript+shopScript+pageScript)
+	script := inLanguage(stateScript + gameScript + shopScript + pageScript)
 	hash := sha256.Sum256([]byte(script))
 	return pageTemplates().ExecuteTemplate(out, "page", struct {
 		Page

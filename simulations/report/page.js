@@ -8,9 +8,12 @@ function render() {
     if (!game) view = parseView(location.hash.slice(1));
   } catch ({ message }) { error = message; }
   showGame(game);
-  const { shown = [] } = view;
+  const { shown = [] } = view, { notes = [] } = game ?? view;
   byID('error').hidden = error === '';
   byID('error').textContent = error && `This address is not valid: ${error}.`;
+  byID('note').textContent = notes.join(' ');
+  byID('note').hidden = notes.length === 0;
+  byID('legend').hidden = shown.length === 0;
   byID('controls').hidden = shown.length === 0;
   for (const run of runs) {
     run.element.toggleAttribute('hidden', !shown.includes(run));
@@ -21,11 +24,12 @@ function render() {
   showShopTable(shown);
   if (shown.length === 0) return;
 
+  shown[0].svg.parentElement.append(byID('legend'));
   const divergence = findDivergence(view), positions = rowPositions(view, divergence);
   shown.forEach((run, side) => layOut(run, side, view, positions, divergence));
   byID('status').textContent = describe(view, divergence);
   for (const button of document.querySelectorAll('#controls button')) { // a button with "disabled" would lose the focus
-    button.setAttribute('aria-disabled', targetRow(view, button.dataset.target) === undefined);
+    button.setAttribute('aria-disabled', !leadsSomewhere(view, button.dataset.target));
   }
   listComparisons(view);
 }
@@ -78,7 +82,7 @@ function showSource({ element, notes, steps }, isPast, canBeMarked) {
 function showHighlight({ shown = [] }) {
   const address = shown.length > 0 ? addressOf(shown) : '', current = highlights.findIndex(({ id }) => id === address);
   highlights.forEach((heading, i) => {
-    const link = document.querySelectorAll('#highlights .number')[i];
+    const link = document.querySelectorAll('#highlights .choice')[i];
     heading.hidden = i !== current;
     if (i === current) link.setAttribute('aria-current', 'true'); else link.removeAttribute('aria-current');
   });
@@ -132,7 +136,21 @@ function navigate({ shown, current }) {
 function moveTo(target) {
   const view = currentView(), current = view.shown && targetRow(view, target);
   if (current) navigate({ ...view, current });
+  if (isNarrow() && view.shown && leadsSomewhere(view, target)) {
+    const candidates = view.shown.filter(run => run.broken || target !== 'break');
+    const marks = candidates.map(({ element }) => (target === 'break' && element.querySelector('.outcome')) || element.querySelector('.current .r'));
+    marks.find(Boolean)?.scrollIntoView({ block: 'nearest' });
+  }
   return Boolean(current);
+}
+
+// isNarrow reports whether a run takes several screens, so that the buttons also have to scroll to their step.
+const isNarrow = () => matchMedia('(max-width: 40rem)').matches;
+
+// leadsSomewhere reports whether a button has an effect. On a narrow screen, the violation may be out of sight even if it
+// is the current row.
+function leadsSomewhere(view, target) {
+  return targetRow(view, target) !== undefined || (target === 'break' && isNarrow() && view.shown.some(run => run.broken));
 }
 
 function currentView() {
@@ -158,6 +176,7 @@ addEventListener('hashchange', () => { // after a click on a link
     section.querySelector('h2').focus();
   } else {
     document.querySelector('.highlight:not([hidden]), .run:not([hidden]) h2')?.focus();
+    if (!byID('note').hidden) byID('note').scrollIntoView({ block: 'nearest' });
   }
 });
 byID('runs').append(...document.querySelectorAll('#others .run'));

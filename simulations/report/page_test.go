@@ -241,7 +241,7 @@ func TestAllRunsAreVisibleWithoutJavaScript(t *testing.T) {
 		require.Equal(t, len(page.Runs())+shopCells, run[int](c, `[...document.querySelectorAll('.run')].filter(run => run.querySelector(%q).checkVisibility()).length`, part), part)
 	}
 	require.False(t, run[bool](c, `document.getElementById('controls').checkVisibility()`), "the buttons need JavaScript")
-	links := run[[]string](c, `[...document.querySelectorAll('#races a, #shop a, #highlights .number')].map(link => decodeURIComponent(link.hash.slice(1)))`)
+	links := run[[]string](c, `[...document.querySelectorAll('#races a, #shop a, #highlights .choice')].map(link => decodeURIComponent(link.hash.slice(1)))`)
 	ids := run[[]string](c, `[...document.querySelectorAll('.run, .highlight')].map(element => decodeURIComponent(element.id))`)
 	for _, link := range links {
 		require.True(t, slices.Contains(ids, link), "a link leads nowhere: %s", link)

@@ -40,6 +40,7 @@ func TestScreens(t *testing.T) {
 		{"shop-run-all", "light", shopPause, 1280},
 		{"shop-beside-all", "dark", shopPause + "&beside=token&step=11", 1280},
 		{"shop-360-all", "dark", "case=crash&handler=script", 360},
+		{"old-360", "light", "race=misdelete&lock=stage5_renewal&step=14", 360},
 		{"wrong", "light", gcPause + "x", 1280},
 		{"quorum", "light", "race=restart-empty&lock=quorum&step=12", 1280},
 		{"schedule", "light", "schedule=AAAtBA&lock=stage2_owner_token&step=8", 1280},

@@ -35,7 +35,8 @@ function parseParameters(fragment) {
 // parseView returns what a fragment names: one or two runs, the rows of their common timeline, and the
 // number of the current row, from 1; without a step, that is the last one. The start page shows the first
 // highlight, if there is one; otherwise the result is empty. An invalid fragment throws an error that says
-// what is wrong.
+// what is wrong. An address may be older than the page, whose runs have changed since: then the result is the nearest
+// view, and its notes say how that differs.
 function parseView(fragment) {
   if (fragment === '' || sections.includes(fragment)) fragment = highlights[0]?.id ?? '';
   if (fragment === '') return {};
@@ -49,12 +50,33 @@ function parseView(fragment) {
   const inShop = 'case' in parameters || 'handler' in parameters;
   if (inShop && (race ?? schedule ?? lock) !== undefined) throw Error('a run of the shop has no race, schedule or lock');
   const find = name => inShop ? findShopRun(parameters.case, name) : findRun(race, schedule, name);
+  const notes = [], substitute = findSubstitute(schedule, lock);
+  if (substitute) {
+    notes.push(`This report has the schedule ${substitute.schedule} instead of ${schedule}. To add that one: make report STAGE=${lock} SCHEDULE=${schedule}`);
+    return viewAt([substitute], undefined, notes);
+  }
   const shown = [find(lock ?? handler)];
   if (beside === shown[0].name) throw Error(`${beside} cannot be compared with itself`);
   if (beside !== undefined) shown.push(find(beside));
-  const rows = mergeSteps(shown), current = step === undefined ? rows.length : Number(step);
-  if (!(Number.isInteger(current) && current >= 1 && current <= rows.length)) throw Error(`there is no step “${step}”; the steps are 1 to ${rows.length}`);
-  return { shown, rows, current };
+  return viewAt(shown, step, notes);
+}
+
+// viewAt returns the view of runs at a step. For a step after their end, and without a step, that is the last one.
+function viewAt(shown, step, notes) {
+  const rows = mergeSteps(shown), wanted = step === undefined ? rows.length : Number(step);
+  if (!(Number.isInteger(wanted) && wanted >= 1)) throw Error(`there is no step “${step}”; the steps are 1 to ${rows.length}`);
+  if (wanted > rows.length) notes.push(`There is no step ${wanted} in this version of the run. You see the last one, step ${rows.length}.`);
+  return { shown, rows, current: Math.min(wanted, rows.length), notes };
+}
+
+// isSchedule reports whether a text has only the characters of a schedule. No other text may become part of a command.
+const isSchedule = text => /^[\w+]+$/.test(text);
+
+// findSubstitute returns the run that the explorer has found for a lock, if the page lacks the schedule.
+function findSubstitute(schedule, lock) {
+  if (schedule === undefined || !isSchedule(schedule)) return undefined;
+  const found = runs.filter(run => run.lock === lock && run.schedule !== undefined);
+  return found.some(run => run.schedule === schedule) ? undefined : found[0];
 }
 
 // findRun returns the run of a race or of a schedule on a lock, or throws an error.
@@ -66,7 +88,7 @@ function findRun(race, schedule, lock) {
   if (lock === undefined) throw Error('it contains no lock');
   if (!runs.some(run => run.lock === lock)) throw Error(`this report has no lock “${lock}”`);
   if (race !== undefined) throw Error(candidates.length ? `${race} does not apply to ${lock}` : `this report has no race “${race}”`);
-  if (!/^[\w+]+$/.test(schedule)) throw Error(`“${schedule}” is not a schedule`); // and must not become part of a command
+  if (!isSchedule(schedule)) throw Error(`“${schedule}” is not a schedule`);
   throw Error(`“${schedule}” on ${lock} is not in this report; make report STAGE=${lock} SCHEDULE=${schedule} adds it`);
 }
 
