@@ -18,9 +18,12 @@ type Failure struct {
 	Expected string // "an error"
 	Got      string // "no error"
 	Source   string // the line of the rule: "contract/common.go:120"
+
+	// Transcript has the last commands and replies, and what the calls have returned, one in each line.
+	Transcript string
 }
 
-// String returns all but the source, in one sentence.
+// String returns the call and both results, in one sentence.
 func (f Failure) String() string {
 	return fmt.Sprintf("%s: expected %s, got %s", f.What, f.Expected, f.Got)
 }
@@ -28,7 +31,7 @@ func (f Failure) String() string {
 // fail reports how the lock breaks the rule, and ends the test. The parameter what of the other checks is
 // Failure.What.
 func (rt *ruleTest) fail(what, expected, got string) {
-	rt.report(Failure{what, expected, got, ruleLine()})
+	rt.report(Failure{what, expected, got, ruleLine(), rt.transcript.String()})
 	rt.t.FailNow()
 }
 

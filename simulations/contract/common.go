@@ -88,6 +88,7 @@ func (rt *ruleTest) twoNames() {
 
 func (rt *ruleTest) manyLocks() {
 	client := rt.connect()
+	rt.transcript.recordCommands("A", client)
 	var locks []locks.Locker
 	for _, name := range []string{"", " 2", " 3", " 4", " 5"} {
 		l := rt.subject.New(client, rt.name+name)

@@ -2,7 +2,8 @@
 // are conventions of this project's locks, which their doc comments state. The package does not depend on worlds
 // or races. Start with Test in this file. common.go, input.go, token.go and concurrent.go have the rules for all
 // locks, waiting.go and network.go those for a lock that waits, and context.go those for a lock with a Context.
-// check.go says how a rule fails, and wire.go injects network faults into a client.
+// process.go has the processes of a rule, check.go says how it fails, transcript.go records the commands before
+// that, and wire.go injects network faults into a client.
 package contract
 
 import (
@@ -118,6 +119,8 @@ func (r Rule) Check(t *testing.T, s locks.Subject, errs Errors, in Environment, 
 	in(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		rt := &ruleTest{t: t, ctx: t.Context(), subject: s, errs: errs, connect: connect, report: report,
 			observer: connect(), name: s.Name + ": " + r.Name}
+		rt.transcript = &transcript{name: rt.name, start: time.Now()}
+		rt.transcript.recordCommands("test", rt.observer, "set", "del", "rpush")
 		if s.As != nil {
 			rt.subject.New = s.As(0).New
 		}
@@ -150,36 +153,9 @@ type ruleTest struct {
 	processes int                   // started so far
 	report    func(Failure)
 
+	transcript *transcript
 	hasNoToken bool // the lock stores no token in its key, and the rule is about one
 }
-
-// process is a client with one lock.
-type process struct {
-	locks.Locker
-	client redis.UniversalClient
-	wire   *Wire
-}
-
-// process starts another process that uses the lock.
-func (rt *ruleTest) process() *process { return rt.processFor(rt.name) }
-
-// processFor starts a process that uses the lock with another name.
-func (rt *ruleTest) processFor(name string) *process {
-	subject, client := rt.subject, rt.connect()
-	if subject.As != nil && rt.processes > 0 {
-		subject = subject.As(rt.processes)
-	}
-	rt.processes++
-	return &process{subject.New(client, name), client, NewWire(rt.t, client)}
-}
-
-// Lock calls Lock. Only the rules of waitingContract use it.
-func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
-	return p.Locker.(locks.Waiter).Lock(ctx, ttl)
-}
-
-// Context calls Context. Only the rules of contextContract use it.
-func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }
 
 // lockAsync calls Lock in the background, and returns when it waits.
 func (rt *ruleTest) lockAsync(ctx context.Context, p *process) <-chan error {

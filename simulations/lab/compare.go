@@ -74,7 +74,7 @@ func (l *Lab) pointToStage(e workshop.Exercise) string {
 	if !e.Short {
 		return ""
 	}
-	return fmt.Sprintf("\nThe answer is short. The lock of the stage does more: %s\n", l.path(e.Answer+"/lock.go"))
+	return fmt.Sprintf("\nThe answer is short. The lock of stage %d does more: %s\n", e.Number, l.path(e.Answer+"/lock.go"))
 }
 
 const asGood = "\nYour lock is as good as the answer: no race shows a difference.\n"
@@ -117,7 +117,7 @@ func (l *Lab) compareQuality(e workshop.Exercise, files userlock.Files) (string,
 // explainMissingGet says why a lock passes although its SET has no GET, unlike the answer's.
 func explainMissingGet(e workshop.Exercise, files, answer userlock.Files) string {
 	get := []byte(`"GET"`)
-	if bytes.Contains(files["lock.go"], get) || !bytes.Contains(answer["lock.go"], get) {
+	if e.Short || bytes.Contains(files["lock.go"], get) || !bytes.Contains(answer["lock.go"], get) {
 		return ""
 	}
 	return "\nThe SET of the answer has the option GET, which returns the previous value of the key. " +

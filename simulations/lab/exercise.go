@@ -1,16 +1,11 @@
 package lab
 
 import (
-	"context"
 	"fmt"
-	"maps"
-	"slices"
-	"time"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -41,11 +36,14 @@ func (l *Lab) exercise(args []string) error {
 		return err
 	}
 	fmt.Fprint(l.Out, l.exerciseResult(e, request, judged, l.colours))
-	if !judged.Done() && judged.Last().Verdict != verdict.Stopped {
+	if fails(judged) {
 		return exitStatus(1)
 	}
 	return nil
 }
+
+// fails reports whether the result of an exercise is a failure. An exploration that has reached its limits is none.
+func fails(j userlock.Judged) bool { return !j.Done() && j.Last().Verdict != verdict.Stopped }
 
 // checkRequest returns an error if the request names a race or a situation that the exercise does not have.
 func checkRequest(e workshop.Exercise, request workshop.Request) (err error) {
@@ -55,46 +53,4 @@ func checkRequest(e workshop.Exercise, request workshop.Request) (err error) {
 		_, err = simulations.FindScenario(request.Race, simulations.Scenarios())
 	}
 	return err
-}
-
-// watch judges an exercise now and after every change of its files, until Ctrl-C: args are its number.
-func (l *Lab) watch(args []string) error {
-	ctx, stop := interruptible()
-	defer stop()
-	return l.watchUntil(ctx, args[0])
-}
-
-func (l *Lab) watchUntil(ctx context.Context, number string) error {
-	e, err := workshop.Find(number)
-	if err != nil {
-		return err
-	}
-	var judgedFiles userlock.Files
-	lastError := ""
-	for ; ctx.Err() == nil; time.Sleep(300 * time.Millisecond) {
-		files, err := e.ReaderFiles(l.Root)
-		if err != nil {
-			if lastError != err.Error() { // print it once, not with every look at the files
-				lastError = err.Error()
-				fmt.Fprintln(l.Out, lastError)
-			}
-			continue
-		}
-		if lastError = ""; maps.EqualFunc(files, judgedFiles, slices.Equal) {
-			continue
-		}
-		judgedFiles = files
-		judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{})
-		if ctx.Err() != nil {
-			break
-		} else if err != nil {
-			return err
-		}
-		if isTerminal(l.Out) {
-			fmt.Fprint(l.Out, "\x1b[2J\x1b[H") // clear it
-		}
-		fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, l.colours))
-		fmt.Fprintf(l.Out, "\n%s  %s\n", time.Now().Format(time.TimeOnly), translate.Text("waiting for a change (Ctrl-C ends this)"))
-	}
-	return nil
 }

@@ -27,8 +27,13 @@ func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j us
 	if inShop(e) {
 		return markdown.Render(text.String()+l.handlerResult(e, request, j), colours)
 	}
+	whole := request.Race+request.Schedule == ""
+	if whole && !j.Done() && translate.Chinese() { // the file has the task only in English
+		task, _ := e.Task(l.Root) // the result is useful without it
+		text.WriteString(task)
+	}
 	text.WriteString(markdown.Fence("text", firstLines(stepList(j), 99)))
-	text.WriteString(printed("Your lock has printed:", j))
+	text.WriteString(printed("Your lock has printed in this run:", request, j))
 	switch {
 	case j.Reason != "":
 		text.WriteString("\nThe judge has no result: " + j.Reason + ".\n")
@@ -41,19 +46,22 @@ func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j us
 		if stack != "" {
 			text.WriteString("\n" + markdown.Fence("text", firstLines(stack+"\n", 1)))
 		}
-	case !j.Done() || request.Race+request.Schedule != "":
+	case !j.Done() || !whole:
 		text.WriteString(violation(j.Last()))
 	}
 	if j.Advice != "" {
 		text.WriteString("\n" + j.Advice + "\n")
 	}
+	if whole && e.Steps != nil {
+		text.WriteString("\n" + markdown.Fence("text", stepProgress(e, j)))
+	}
 	text.WriteString("\n" + l.nextStep(e, request, j))
 	return markdown.Render(text.String(), colours)
 }
 
-// printed shows the beginning of what the reader's code has printed, if anything.
-func printed(heading string, j userlock.Judged) string {
-	if strings.TrimSpace(j.Printed) == "" {
+// printed shows the beginning of what the reader's code has printed in the run that is shown, if there is one.
+func printed(heading string, request workshop.Request, j userlock.Judged) string {
+	if strings.TrimSpace(j.Printed) == "" || j.Done() && request.Race+request.Schedule == "" {
 		return ""
 	}
 	return "\n" + heading + "\n\n" + markdown.Fence("text", firstLines(j.Printed, 10))
@@ -81,6 +89,9 @@ func violation(f userlock.Finding) string {
 	switch {
 	case f.Rule != "":
 		text := fmt.Sprintf("\nThe rule: %s\n\n%s", f.Rule, runBlock(f.Story))
+		if f.Transcript != "" {
+			text += "\nThe last commands, replies and results:\n\n" + markdown.Fence("text", foldTranscript(f.Transcript))
+		}
 		if f.Asked != "" {
 			text += fmt.Sprintf("\nThe check is in simulations/%s.\n", f.Asked)
 		}
@@ -93,6 +104,20 @@ func violation(f userlock.Finding) string {
 		return "\n" + f.Story
 	}
 	return "\n" + runBlock(f.Story)
+}
+
+// foldTranscript continues long lines below their command, because their end has the reply.
+func foldTranscript(transcript string) (text string) {
+	const indent = len("    0s A    ")
+	for line := range strings.Lines(transcript) {
+		if drawing.Width(line) <= markdown.Width-2 {
+			text += line
+			continue
+		}
+		folded := strings.TrimSuffix(drawing.Fill(markdown.Width-4-indent, line[indent:]), "\n")
+		text += line[:indent] + strings.ReplaceAll(folded, "\n", "\n"+strings.Repeat(" ", indent+2)) + "\n"
+	}
+	return text
 }
 
 // nextStep explains the result and names the command to type next.

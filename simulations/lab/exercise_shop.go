@@ -49,7 +49,7 @@ func (l *Lab) handlerResult(e workshop.Exercise, request workshop.Request, j use
 	if list := situationList(exercise, j); list != "" {
 		text += markdown.Fence("text", list)
 	}
-	text += printed("Your handler has printed:", j) + "\n" + handlerOutcome(j) + "\n"
+	text += printed("Your handler has printed in this run:", request, j) + "\n" + handlerOutcome(j) + "\n"
 	notTried := pauseNotTried + "\n\n"
 	if exercise.Guarded {
 		notTried = failoverNotTried + "\n\n"

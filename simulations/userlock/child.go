@@ -123,6 +123,7 @@ func (s *session) begin() bool {
 	for _, name := range []string{requestVariable, standin.PatienceVariable} { // not for the programs that the lock starts
 		os.Unsetenv(name)
 	}
+	runMarks.enabled = s.Checklist != nil
 	redis.SetLogger(noLog{})
 	debug.SetMaxStack(64 << 20) // ends an endless recursion early
 	return true
@@ -157,6 +158,7 @@ func countProgress(s locks.Subject) locks.Subject {
 	if create := s.New; create != nil {
 		s.New = func(client redis.UniversalClient, name string) locks.Locker {
 			standin.Heart.Add(1)
+			markRun()
 			return create(client, name)
 		}
 	}

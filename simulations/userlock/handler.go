@@ -22,6 +22,7 @@ func JudgeHandler(t *testing.T, processes []func() any) {
 	translate.Use(s.Language) // the database describes its steps while it runs
 	steps, err := s.handlerSteps(func(process int) any {
 		standin.Heart.Add(1)
+		markRun()
 		return processes[process]()
 	})
 	if err != nil {

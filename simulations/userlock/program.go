@@ -165,6 +165,7 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 	default:
 		j.Printed, j.Reason, j.Crash = p.explainExit(output)
 	}
+	j.Printed = ofLastRun(j.Printed)
 	return j, r.Remaining, nil
 }
 

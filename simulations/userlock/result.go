@@ -24,8 +24,8 @@ type Judged struct {
 	Findings []Finding         // in order; the last one may have ended the process
 	Crash    string            // how the lock ended the process
 	Reason   string            // why the lock cannot be judged
-	Advice   string            // which mutex of an exercise may stay locked
-	Printed  string            // by the lock
+	Advice   string            // the likely mistake in an exercise
+	Printed  string            // by the lock; of an exercise, only in the last run
 
 	// Incomplete: the judge has skipped the remaining steps, because the lock ended the process too often.
 	Incomplete bool
@@ -89,6 +89,8 @@ type Finding struct {
 	Asked     string          // the line that checks the rule: "contract/common.go:120"
 	Message   string          // of a step without a run: what a rule expected and what happened, or how the process ended
 	Run       *verdict.Report // the run that decides; nil: there is none
+
+	Transcript string // of a broken rule: see contract.Failure
 
 	// Story is Run as a timeline, or Message.
 	Story string `json:"-"`

@@ -30,11 +30,18 @@ func (s *session) checklistSteps() (steps []step) {
 	if s.Race+s.Schedule != "" {
 		return []step{s.singleStep(list.Explorations)}
 	}
+	notFirst := slices.Concat(list.SkippedRules, list.LastRules)
+	for _, group := range list.RuleGroups {
+		notFirst = append(notFirst, group.Rules...)
+	}
 	steps = append(steps, s.rulesStep(Finding{Step: "the contract"}, func(rule string) bool {
-		return !slices.Contains(list.LastRules, rule) && !slices.Contains(list.SkippedRules, rule)
+		return !slices.Contains(notFirst, rule)
 	}))
 	for _, race := range list.Races {
 		steps = append(steps, s.raceStep(race))
+	}
+	for _, group := range list.RuleGroups {
+		steps = append(steps, s.rulesStep(Finding{Step: group.Name}, func(rule string) bool { return slices.Contains(group.Rules, rule) }))
 	}
 	for _, bounds := range list.Explorations {
 		steps = append(steps, step{explorationOf(bounds), s.explore})
@@ -137,7 +144,7 @@ func (s *session) checkRule(rule contract.Rule, f Finding) Finding {
 	applies := false
 	passes := s.t.Run(rule.Name, func(t *testing.T) {
 		applies = rule.Check(t, s.subject, s.errs, inBubble, func(failure contract.Failure) {
-			f.Message, f.Asked = failure.String()+"\n", failure.Source
+			f.Message, f.Asked, f.Transcript = failure.String()+"\n", failure.Source, failure.Transcript
 		})
 	})
 	switch {

@@ -55,9 +55,16 @@ func (l Lock) argument() string {
 type Checklist struct {
 	SkippedRules []string          // rules of the contract that are not checked; all others come first
 	Races        []string          // "misdelete"
+	RuleGroups   []RuleGroup       // rules that are checked here instead of at the beginning
 	Explorations []explorer.Bounds // every interleaving within these bounds
 	LastRaces    []string
 	LastRules    []string // rules of the contract that are checked at the end instead of at the beginning
+}
+
+// RuleGroup has rules of the contract that are reported as one step.
+type RuleGroup struct {
+	Name  string
+	Rules []string
 }
 
 // BuildStep is the step that Run reports while it compiles the lock.

@@ -1,8 +1,9 @@
 // Package workshop defines the exercises, and judges the locks that readers write in them. Start with the list
 // in this file. files.go reads and resets the files of an exercise, run.go judges them with package userlock,
-// and missing_unlocks.go finds a mutex that stays locked. shop.go adds the exercises of the ticket shop.
+// and missing_unlocks.go and mistakes.go find common mistakes. task.go reads the task, and shop.go adds the exercises
+// of the ticket shop.
 //
-// Each exercise is a package that no other package imports, so that the lab works while it does not compile.
+// Each exercise is a package that only its own test imports, so that the lab works while it does not compile.
 package workshop
 
 import (
@@ -29,6 +30,23 @@ type Exercise struct {
 	After   []string          // races and rules that the same mistake breaks, checked after Race
 	Orders  []explorer.Bounds // explorations, after the races
 	Next    string            // the command to type after the exercise
+	Steps   []Step            // into which a long exercise is divided
+}
+
+// Step is a part of an exercise that can be solved before the next one is begun.
+type Step struct {
+	Title     string
+	LastCheck string   // the step is done when this race, or this group of rules, holds
+	rules     []string // are checked after the race of the exercise, instead of with the contract
+}
+
+var watchdogSteps = []Step{
+	{"renew", "the rules of step 1", []string{"context: alive while held", "context: independent of the wait"}},
+	{"stop", "the rules of step 2", []string{"context: while held", "context: ends at unlock"}},
+	{"report the loss", "partition", []string{
+		"context: the key was deleted", "context: acquired by another process", "context: Redis cannot be reached",
+		"context: one failed renewal",
+	}},
 }
 
 // Exercises returns one exercise for each stage, in their order, and then those with the mistakes of the articles.
@@ -55,7 +73,7 @@ func Exercises() []Exercise {
 			Next:   commands.Make("lesson", "3", "change"),
 		}, {
 			Number: 4, Title: "wake a waiter on release",
-			Folder: "stage4_blocking/exercise", From: "stage3_lua", Given: []string{"input.go", "unlock.lua"}, Answer: "stage4_blocking",
+			Folder: "stage4_blocking/exercise", From: "stage3_lua", Given: []string{"input.go", "unlock.lua"}, Answer: "stage4_blocking", Short: true,
 			Spared: slices.Concat(subtle, waitsPerfectly), Earlier: []string{"crash-before-expire", "misdelete", "gc-pause", "holder-crash"}, Race: "handoff",
 			Orders: []explorer.Bounds{noExpiryWaiting, ownerOnlyOfTwo},
 			Next:   commands.Make("lesson", "4", "change"),
@@ -63,7 +81,7 @@ func Exercises() []Exercise {
 			Number: 5, Title: "renew the lease, and report its loss",
 			Folder: "stage5_renewal/exercise", From: "stage3_lua", Given: []string{"input.go"}, Answer: "stage5_renewal", Short: true,
 			Spared: slices.Concat(subtle, waitsPerfectly), Earlier: []string{"crash-before-expire", "misdelete", "gc-pause", "holder-crash", "handoff"}, Race: "overrun",
-			After:  []string{"partition"},
+			After: []string{"partition"}, Steps: watchdogSteps,
 			Orders: []explorer.Bounds{everyPromise},
 			Next:   commands.Make("lesson", "5", "change"),
 		}, {

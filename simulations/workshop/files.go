@@ -18,10 +18,13 @@ func (e Exercise) path(root, name string) string {
 	return filepath.Join(root, filepath.FromSlash(e.Folder), name)
 }
 
+// testFile lets go test judge an exercise. It belongs to the lab, and not to the reader.
+const testFile = "simulator_test.go"
+
 // ReaderFiles returns the reader's files: Go files and Lua scripts. It restores those that a lock.go of the first
 // release needs.
 func (e Exercise) ReaderFiles(root string) (userlock.Files, error) {
-	files, err := readFiles(e.path(root, ""), func(string) bool { return true })
+	files, err := readFiles(e.path(root, ""), func(name string) bool { return name != testFile })
 	if err != nil {
 		return nil, err
 	}

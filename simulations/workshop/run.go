@@ -3,6 +3,7 @@ package workshop
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -38,6 +39,7 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 	}
 	judged.Files = files
 	judged.Crash = cmp.Or(judged.Crash, crashSentence(judged.Last()))
+	judged.Advice = commonMistake(files, judged.Last())
 	if busy := unexpectedlyBusy(judged.Last()); busy || judged.Crash != "" {
 		judged.Advice = e.missingUnlock(files, busy)
 	}
@@ -72,6 +74,9 @@ func crashSentence(f userlock.Finding) string {
 // checklist returns what the exercise requires, in the order in which it is judged.
 func (e Exercise) checklist() *userlock.Checklist {
 	list := userlock.Checklist{SkippedRules: e.Spared, Races: append(slices.Clone(e.Earlier), e.Race), Explorations: e.Orders}
+	for i, step := range e.Steps {
+		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: fmt.Sprint("the rules of step ", i+1), Rules: step.rules})
+	}
 	for _, name := range e.After {
 		if isRule(name) {
 			list.LastRules = append(list.LastRules, name)

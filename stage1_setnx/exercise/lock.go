@@ -1,7 +1,13 @@
 // Exercise 1: acquire the lock with one command.
 //
-// A process that crashes between SETNX and PEXPIRE leaves a key that never expires. Replace
-// both with one command, so that the key never exists without a TTL.
+// A process that crashes between SETNX and PEXPIRE leaves a key that never expires. Replace both
+// with one command, so that the key never exists without a TTL.
+//
+//  1. The lock is one key, lock:{name}, with the requested TTL. Do not use a second key.
+//  2. If another process holds the lock, TryLock returns false and no error, and changes nothing.
+//  3. If the key is gone, Unlock returns ErrNotHeld. Then the *Lock can acquire the lock again.
+//  4. The methods keep their checks and errors (input.go). If they cannot reach Redis, they return
+//     the error, and Unlock can be called again.
 package exercise
 
 import (

@@ -1,11 +1,15 @@
 // Exercise 3: compare and delete atomically.
 //
-// A process can be paused between GET and DEL, so that its DEL arrives too late. Replace both
-// with one Lua script, in a string or in a new file unlock.lua that you embed.
+// A process can be paused between GET and DEL, so that its DEL arrives too late. Replace both with
+// one Lua script, in a string or in a new file unlock.lua that you embed.
 //
 //  1. If the key is gone or has another token, Unlock changes nothing in Redis, and returns
 //     ErrNotHeld. Then the *Lock can acquire the lock again.
-//  2. If Unlock cannot reach Redis, it returns the error, and can be called again.
+//  2. Every acquisition stores a new, random token in the key, even on the same *Lock.
+//  3. The lock is one key, lock:{name}, with the requested TTL. Do not use a second key.
+//  4. If another process holds the lock, TryLock returns false and no error, and changes nothing.
+//  5. The methods keep their checks and errors (input.go). If they cannot reach Redis, they return
+//     the error, and Unlock can be called again.
 package exercise
 
 import (

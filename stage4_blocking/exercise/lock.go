@@ -5,8 +5,10 @@
 //
 //  1. A waiter does not miss a release, even if it is paused between any two commands.
 //  2. If the holder crashes, a waiter acquires the lock when the lease ends.
-//  3. When ctx ends, Lock returns the error of ctx, and does not acquire the lock later.
-//  4. No goroutine and no subscription remains after Lock, and no key without a TTL.
+//  3. When ctx ends, Lock returns the error of ctx, and does not acquire the lock later. Unlock
+//     works even after that.
+//  4. No goroutine and no subscription remains after Lock.
+//  5. The rules of exercise 3 still apply, but you may use more keys if they have a TTL.
 package exercise
 
 import (

@@ -1,24 +1,18 @@
 // Exercise 5: renew the lease, and report its loss.
 //
-// The work can take longer than the lease. Write a watchdog: a goroutine that renews the lease
-// while the lock is held. The code below keeps the rules of exercises 1 to 4. The new rules are:
+// The work can take longer than the lease. Complete the watchdog in three steps. The rest of the
+// file keeps the rules of exercises 3 and 4.
 //
-//  1. When TryLock acquires the lock, it starts the watchdog. Lock calls TryLock, and needs no
-//     change. Every third of the TTL, the watchdog sets the TTL of the key again, but only if the
-//     key still has our token.
-//  2. A new method Context() context.Context returns the context for the work. While the lock is
-//     held, it does not end. It has the values of the ctx of TryLock or Lock, but does not end
-//     with that ctx.
-//  3. If a renewal finds no key or another token, Context ends with cause ErrLost.
-//  4. If a renewal returns an error, the watchdog tries again after another third of the TTL.
-//  5. Context ends with cause ErrLost before the lease can end, even while a command hangs. The
-//     lease can begin as soon as its command is sent, so count from just before that. End Context
-//     one hundredth of the TTL early, because two clocks do not run at exactly the same speed.
-//  6. Unlock ends Context with cause ErrNotHeld, waits until the watchdog has ended, and then
-//     deletes the key. If Context had already ended with cause ErrLost, Unlock returns ErrLost,
-//     joined with its other error if there is one (errors.Join).
-//  7. If Unlock cannot reach Redis, it can be called again, and rule 6 applies to that call, too.
-//  8. While the lock is not held, Context returns a context that has ended with cause ErrNotHeld.
+//  1. Renew. Every third of the TTL, set the TTL of the key again, but only if the key still has
+//     our token. Return when a renewal fails.
+//  2. Stop. In stop, end the context of the watchdog with cause ErrNotHeld, and wait until renew
+//     has returned. No renewal may follow.
+//  3. Report the loss. End the context with cause ErrLost if a renewal finds no key or another
+//     token, or when timeLeft runs out, even while a command hangs. After an error of Redis, now
+//     try again at the next third. If the lock was lost, stop returns ErrLost.
+//
+// Stage 5 adds to this: it wakes one waiter instead of polling, returns at the deadline even while
+// a command hangs, and recovers from a lost reply.
 package exercise
 
 import (
@@ -26,6 +20,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -46,6 +41,43 @@ type Lock struct {
 	name   string
 	busy   sync.Mutex // locked while TryLock or Unlock runs
 	token  string     // of this acquisition; empty when not held
+	watch  atomic.Pointer[watchdog]
+}
+
+// watchdog renews the lease of one acquisition.
+type watchdog struct {
+	ctx    context.Context // the method Context returns it
+	cancel context.CancelCauseFunc
+	done   chan struct{} // closed when renew has returned
+}
+
+// renew runs in the goroutine of the watchdog. sent is the time just before TryLock sent SET.
+func (l *Lock) renew(w *watchdog, token string, ttl time.Duration, sent time.Time) {
+	// TODO step 1: renew the lease in a loop.
+	// TODO step 3: report the loss with w.cancel(ErrLost).
+}
+
+// stop ends the watchdog, waits for it, and returns ErrLost if the lock was lost before.
+func (w *watchdog) stop() error {
+	// TODO step 2: end w.ctx, and wait for renew.
+	return nil
+}
+
+// timeLeft returns how much longer the holder can rely on a lease. The lease can begin as soon as
+// its command is sent. A hundredth is left out, because two clocks do not run at the same speed.
+func timeLeft(sent time.Time, ttl time.Duration) time.Duration {
+	return ttl.Truncate(time.Millisecond)/100*99 - time.Since(sent) // Redis counts whole milliseconds
+}
+
+// startWatchdog calls renew in a new goroutine.
+func (l *Lock) startWatchdog(ctx context.Context, token string, ttl time.Duration, sent time.Time) *watchdog {
+	w := &watchdog{done: make(chan struct{})}
+	w.ctx, w.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
+	go func() {
+		defer close(w.done)
+		l.renew(w, token, ttl, sent)
+	}()
+	return w
 }
 
 // New returns a Lock that is not held.
@@ -53,7 +85,8 @@ func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock for ttl. It returns false if another process holds it.
+// TryLock acquires the lock for ttl. It returns false if another process holds it, and
+// ErrLost if the lease was over before the reply arrived.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -65,22 +98,28 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if err := checkInput(ctx, l.client, l.name, ttl); err != nil {
 		return false, err
 	}
-	token := rand.Text()
+	token, sent := rand.Text(), time.Now()
 	taken, err := l.client.SetNX(ctx, key(l.name), token, ttl).Result()
-	if taken {
-		l.token = token // TODO: start the watchdog. Unlock must stop it.
+	if err != nil || !taken {
+		return false, err
 	}
-	return taken, err
+	if timeLeft(sent, ttl) <= 0 { // the reply is so late that another process may hold the lock
+		_, err := l.release(ctx, token)
+		return false, errors.Join(ErrLost, err)
+	}
+	l.token = token
+	l.watch.Store(l.startWatchdog(ctx, token, ttl, sent))
+	return true, nil
 }
 
-// Lock tries to acquire the lock every 100ms, until ctx ends.
+// Lock tries to acquire the lock every 400ms, until ctx ends.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	for {
-		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
+		if taken, err := l.TryLock(ctx, ttl); taken || err != nil && !errors.Is(err, ErrLost) {
 			return err
 		}
 		select {
-		case <-time.After(100 * time.Millisecond):
+		case <-time.After(400 * time.Millisecond):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -96,14 +135,30 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if l.token == "" {
 		return ErrNotHeld
 	}
-	ctx = context.WithoutCancel(ctx) // ctx may have ended, because it limited the wait
-	deleted, err := unlock.Run(ctx, l.client, []string{key(l.name)}, l.token).Int64()
+	lost := l.watch.Load().stop()
+	deleted, err := l.release(ctx, l.token)
 	if err != nil {
-		return err // the lock still counts as held: call Unlock again
+		return errors.Join(err, lost) // the lock still counts as held: call Unlock again
 	}
 	l.token = ""
+	l.watch.Store(nil)
 	if deleted == 0 {
-		return ErrNotHeld
+		return errors.Join(ErrNotHeld, lost)
 	}
-	return nil
+	return lost
+}
+
+// release deletes the key if it has the token, even if ctx has ended because it limited the wait.
+func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+	return unlock.Run(context.WithoutCancel(ctx), l.client, []string{key(l.name)}, token).Int64()
+}
+
+// Context is for the work under the lock. It ends when the lock is released or lost.
+func (l *Lock) Context() context.Context {
+	if w := l.watch.Load(); w != nil {
+		return w.ctx
+	}
+	ctx, cancel := context.WithCancelCause(context.Background())
+	cancel(ErrNotHeld)
+	return ctx
 }

@@ -1,7 +1,15 @@
 // Exercise 7: a token that all processes share (article 2).
 //
-// The script compares and deletes atomically, but a late release by A still deletes the lock
-// of B. Find out which token B has stored.
+// The script compares and deletes atomically, but a late release by A still deletes the lock of B.
+// Find out which token B has stored.
+//
+//  1. Every acquisition stores a new, random token in the key, even on the same *Lock.
+//  2. If the key is gone or has another token, Unlock changes nothing in Redis, and returns
+//     ErrNotHeld. Then the *Lock can acquire the lock again.
+//  3. The lock is one key, lock:{name}, with the requested TTL. Do not use a second key.
+//  4. If another process holds the lock, TryLock returns false and no error, and changes nothing.
+//  5. The methods keep their checks and errors (input.go). If they cannot reach Redis, they return
+//     the error, and Unlock can be called again.
 package exercise
 
 import (

@@ -2,6 +2,12 @@
 //
 // Lock counts only its own sleeps. On a slow network each TryLock takes time, too, so the wait
 // exceeds its limit. When ctx ends, Lock must return, and release a lock acquired after that.
+//
+//  1. Lock returns at the deadline of ctx or when ctx is cancelled, even while a command is
+//     running.
+//  2. A waiter acquires the lock within half a second of Unlock, or when the lease of a crashed
+//     holder ends.
+//  3. The rules of exercise 3 still apply.
 package exercise
 
 import (

@@ -1,0 +1,61 @@
+package contract
+
+import (
+	"context"
+	"strconv"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/locks"
+)
+
+// process is a client with one lock. Its commands and the results of its calls go into the transcript.
+type process struct {
+	locks.Locker
+	client     redis.UniversalClient
+	wire       *Wire
+	letter     string
+	transcript *transcript
+}
+
+// process starts another process that uses the lock.
+func (rt *ruleTest) process() *process { return rt.processFor(rt.name) }
+
+// processFor starts a process that uses the lock with another name.
+func (rt *ruleTest) processFor(name string) *process {
+	subject := rt.subject
+	if subject.As != nil && rt.processes > 0 {
+		subject = subject.As(rt.processes)
+	}
+	p := &process{client: rt.connect(), letter: string(rune('A' + rt.processes)), transcript: rt.transcript}
+	rt.processes++
+	p.Locker = subject.New(p.client, name)
+	rt.transcript.recordCommands(p.letter, p.client) // before the wire, so that it sees the faults
+	p.wire = NewWire(rt.t, p.client)
+	return p
+}
+
+// TryLock calls TryLock.
+func (p *process) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	taken, err := p.Locker.TryLock(ctx, ttl)
+	p.transcript.recordResult(p.letter, "TryLock", err, strconv.FormatBool(taken))
+	return taken, err
+}
+
+// Unlock calls Unlock.
+func (p *process) Unlock(ctx context.Context) error {
+	err := p.Locker.Unlock(ctx)
+	p.transcript.recordResult(p.letter, "Unlock", err)
+	return err
+}
+
+// Lock calls Lock. Only the rules of waitingContract use it.
+func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
+	err := p.Locker.(locks.Waiter).Lock(ctx, ttl)
+	p.transcript.recordResult(p.letter, "Lock", err)
+	return err
+}
+
+// Context calls Context. Only the rules of contextContract use it.
+func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }

@@ -1,0 +1,137 @@
+package contract
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/token"
+)
+
+// transcriptLines is enough for the call that fails a rule, and the two calls before it.
+const transcriptLines = 7
+
+// transcript keeps the latest commands, replies and results of the calls in the test of a rule.
+type transcript struct {
+	name  string // of the lock
+	start time.Time
+
+	mu      sync.Mutex
+	lines   []string
+	omitted bool // there were earlier lines
+}
+
+func (t *transcript) add(process, text string) {
+	clock := time.Since(t.start).Round(time.Millisecond).Seconds()
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.lines = append(t.lines, fmt.Sprintf("%5gs %-4s %s\n", clock, process, text))
+	if len(t.lines) > transcriptLines {
+		t.lines, t.omitted = t.lines[1:], true
+	}
+}
+
+// String returns the lines. It replaces the name of the lock and the tokens, which are long and say nothing.
+func (t *transcript) String() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	text := strings.ReplaceAll(strings.Join(t.lines, ""), t.name, "name")
+	tokens := token.InText(text, "")
+	slices.SortStableFunc(tokens, func(a, b string) int { return strings.Index(text, a) - strings.Index(text, b) })
+	var names []string
+	for i, value := range tokens {
+		names = append(names, value, fmt.Sprintf("<token%d>", i+1))
+	}
+	if t.omitted {
+		text = "     …\n" + text
+	}
+	return strings.NewReplacer(names...).Replace(text)
+}
+
+// recordCommands adds the commands of a client to the transcript; if names are given, only these commands.
+func (t *transcript) recordCommands(process string, client redis.UniversalClient, names ...string) {
+	client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		err := send(ctx, cmds)
+		for _, cmd := range cmds {
+			result := cmd.Err()
+			if len(cmds) == 1 { // the client stores this error only after the hooks
+				result = err
+			}
+			resent := redis.HasErrorPrefix(result, "NOSCRIPT") // the client sends the text of the script next
+			if !resent && (names == nil || slices.Contains(names, cmd.Name())) {
+				t.add(process, describeCommand(cmd)+" -> "+describeReply(cmd, result))
+			}
+		}
+		return err
+	}))
+}
+
+// describeCommand names the arguments of a script as Lua does.
+func describeCommand(cmd redis.Cmder) string {
+	args := cmd.Args()
+	words := []string{strings.ToUpper(cmd.Name())}
+	keys, isScript := 0, false
+	if strings.HasPrefix(cmd.Name(), "eval") && len(args) > 2 {
+		keys, isScript = args[2].(int)
+	}
+	if !isScript {
+		for _, arg := range args[1:] {
+			words = append(words, describeValue(arg))
+		}
+		return strings.Join(words, " ")
+	}
+	words[0] = "EVAL"
+	for i, arg := range args[3:] {
+		name := fmt.Sprintf("KEYS[%d]", i+1)
+		if i >= keys {
+			name = fmt.Sprintf("ARGV[%d]", i+1-keys)
+		}
+		words = append(words, name+" = "+describeValue(arg))
+	}
+	return strings.Join(words, " ")
+}
+
+// describeValue returns an argument as go-redis sends it.
+func describeValue(arg any) string {
+	if d, ok := arg.(time.Duration); ok {
+		return fmt.Sprintf("%d (time.Duration)", d.Nanoseconds())
+	}
+	if text, ok := arg.([]byte); ok {
+		arg = string(text)
+	}
+	if arg == "" {
+		return `""`
+	}
+	return fmt.Sprint(arg)
+}
+
+// describeReply calls Val, which every type of command has with a result of its own type.
+func describeReply(cmd redis.Cmder, err error) string {
+	switch value := reflect.ValueOf(cmd).MethodByName("Val"); {
+	case errors.Is(err, redis.Nil):
+		return "nil"
+	case err != nil:
+		return strings.Join(strings.Fields(err.Error()), " ")
+	case value.IsValid():
+		return fmt.Sprint(value.Call(nil)[0])
+	}
+	return "OK"
+}
+
+// recordResult adds the end of a call, with the values that it returns.
+func (t *transcript) recordResult(process, method string, err error, values ...string) {
+	if err == nil {
+		values = append(values, "nil")
+	} else {
+		values = append(values, fmt.Sprintf("%q", err))
+	}
+	t.add(process, method+"() = "+strings.Join(values, ", "))
+}

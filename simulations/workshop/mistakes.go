@@ -1,0 +1,28 @@
+package workshop
+
+import (
+	"regexp"
+	"strings"
+
+	"redislocklab/simulations/userlock"
+)
+
+var luaIndexZero = regexp.MustCompile(`\b(KEYS|ARGV)\[0\]`)
+
+// commonMistake names a mistake with Lua or go-redis that explains a broken rule, or returns "".
+func commonMistake(files userlock.Files, f userlock.Finding) string {
+	switch {
+	case strings.Contains(f.Transcript, "(time.Duration)"):
+		return "go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds()."
+	case strings.Contains(f.Transcript, `"redis: nil"`):
+		return "go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil)."
+	case !strings.Contains(f.Transcript, " EVAL "):
+		return ""
+	}
+	for _, text := range files {
+		if luaIndexZero.Match(text) {
+			return "Lua counts from 1: the first key is KEYS[1], and the first argument is ARGV[1]."
+		}
+	}
+	return ""
+}
