@@ -28,6 +28,11 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	require.NotNil(t, schedule, text)
 	require.Contains(t, lab.run(exitStatus(1), "exercise", "10", schedule[1]), timeline)
 
+	starter, err := os.ReadFile(file)
+	require.NoError(t, err)
+	write(strings.Replace(string(starter), "lock := ", "println(order.Buyer); lock := ", 1))
+	require.Regexp(t, `printed in this run:\n\n(  Ann\n  Bob|  Bob\n  Ann)\n\n`, lab.run(exitStatus(1), "exercise", "10"))
+
 	write("package exercise\n")
 	require.Contains(t, lab.run(exitStatus(1), "exercise", "10"), "the exercise needs func Buy(")
 
@@ -39,7 +44,7 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 
 	write(strings.Replace(onWindows, "lock := ", "println(order.Buyer); lock := ", 1))
 	text = lab.run(nil, "exercise", "10")
-	require.Contains(t, text, "Your handler has printed:\n\n  Ann\n")
+	require.NotContains(t, text, "has printed", "no run has failed")
 	require.Contains(t, text, "Next:    make exercise11\n")
 	require.Contains(t, lab.run(nil, "compare", "10"), handlerAsGood)
 	require.Contains(t, lab.run(nil, "reset", "10"), "kept: simulations/shop/exercise10/handler.go.yours1\n")

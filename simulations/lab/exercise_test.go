@@ -193,7 +193,7 @@ func TestWatchJudgesEveryChange(t *testing.T) {
 		for lines.Scan() && !strings.Contains(lines.Text(), text) {
 		}
 	}
-	waitFor("BROKEN  crash-before-expire")
+	waitFor("Exercise 1  BROKEN  crash-before-expire") // at the end, where it stays on the screen
 	waitFor("waiting for a change")
 	right, err := workshop.Exercises()[0].Solution(lab.Root)
 	require.NoError(t, err)

@@ -36,7 +36,7 @@ var crashes = []answer{
 		{"\ttoken := rand.Text()\n", "\tif strings.Contains(string(debug.Stack()), \"explorer.program\") {\n\t\tos.Exit(0)\n\t}\n\ttoken := rand.Text()\n"},
 		{"\t\"errors\"\n", "\t\"errors\"\n\t\"os\"\n\t\"runtime/debug\"\n\t\"strings\"\n"},
 	}},
-	{exercise: 2, name: "printing", breaks: "misdelete", printed: "here", edits: []edit{
+	{exercise: 2, name: "prints outside the runs", breaks: "misdelete", edits: []edit{
 		{"// Lock is the lock at", "func init() { println(\"here\") }\n\n// Lock is the lock at"},
 	}},
 }

@@ -145,8 +145,8 @@ var otherDesigns = []answer{
 		strings.Replace(waitInGoroutine, "TryLock(ctx", "TryLock(context.WithoutCancel(ctx)", 1)}}},
 
 	{exercise: 5, name: "a context that ends 10% early", edits: append(slices.Clone(watchdog), edit{"ttl / 100 * 99", "ttl / 10 * 9"})},
-	{exercise: 5, name: "GET, and then PEXPIRE", breaks: "the contract", rule: "the lease of that process does not change", edits: append(slices.Clone(watchdog),
-		edit{"extend.Run(ctx, l.client, []string{key(l.name)},\n\t\ttoken, ttl.Milliseconds()).Int64()", "extendIfOurs(ctx, l.client, key(l.name), token, ttl)"},
+	{exercise: 5, name: "GET, and then PEXPIRE", breaks: "the rules of step 3", rule: "the lease of that process does not change", edits: append(slices.Clone(watchdog),
+		edit{"extend.Run(ctx, l.client, []string{key(l.name)},\n\t\t\t\ttoken, ttl.Milliseconds()).Int64()", "extendIfOurs(ctx, l.client, key(l.name), token, ttl)"},
 		edit{"var extend = ", "var _ = "},
 		edit{"// Unlock deletes the key", `func extendIfOurs(ctx context.Context, client redis.UniversalClient, key, token string, ttl time.Duration) (int64, error) {
 	owner, err := client.Get(ctx, key).Result()
@@ -164,7 +164,7 @@ var otherDesigns = []answer{
 
 // Unlock deletes the key`})},
 	{exercise: 5, name: "no method Context", breaks: "every interleaving of 2 processes, up to 1 expiry, no fault", advice: "no method Context", edits: append(slices.Clone(watchdog), edit{"func (l *Lock) Context()", "func (l *Lock) Ctx()"})},
-	{exercise: 5, name: "an Unlock that does not report the loss", breaks: "the contract", rule: "Unlock returns ErrLost", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "an Unlock that does not report the loss", breaks: "the rules of step 3", rule: "Unlock returns ErrLost", edits: append(slices.Clone(watchdog),
 		edit{"errors.Join(ErrNotHeld, lost)", "ErrNotHeld"})},
 }
 

@@ -57,9 +57,9 @@ const getCompareDel = `// TODO: one script instead of GET, compare, DEL.
 	}
 `
 
-// watchdog is the third hint of exercise 5, with the code that it needs.
+// watchdog solves exercise 5 from its released starter, which had no code for a watchdog.
 var watchdog = []edit{
-	{"var unlock = ", "var extend = redis.NewScript(`\nif redis.call('GET', KEYS[1]) == ARGV[1] then\nhint 0end\nreturn 0`)\n\nvar unlock = "},
+	{"var unlock = ", "var extend = redis.NewScript(`\nif redis.call('GET', KEYS[1]) == ARGV[1] then\n  return redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend\nreturn 0`)\n\nvar unlock = "},
 	{"\t\"sync\"\n", "\t\"sync\"\n\t\"sync/atomic\"\n"},
 	{"// of this acquisition; empty when not held\n", "\n\twatch atomic.Pointer[watch]\n"},
 	{"\ttoken := rand.Text()\n", "\ttoken, sent := rand.Text(), time.Now()\n"},
@@ -100,7 +100,28 @@ func (l *Lock) keep(ctx context.Context, token string, ttl time.Duration, sent t
 	w := &watch{ctx, cancel, make(chan struct{})}
 	go func() {
 		defer close(w.ended)
-		hint 1
+		valid := ttl / 100 * 99
+		expiry := time.AfterFunc(time.Until(sent.Add(valid)), func() {
+			cancel(ErrLost)
+		})
+		defer expiry.Stop()
+		for {
+			select {
+			case <-time.After(ttl / 3):
+			case <-ctx.Done():
+				return
+			}
+			sent := time.Now()
+			extended, err := extend.Run(ctx, l.client, []string{key(l.name)},
+				token, ttl.Milliseconds()).Int64()
+			switch {
+			case err != nil: // try again after another third
+			case extended == 0:
+				cancel(ErrLost)
+			default:
+				expiry.Reset(time.Until(sent.Add(valid)))
+			}
+		}
 	}()
 	return w
 }

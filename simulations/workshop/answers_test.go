@@ -30,18 +30,21 @@ type answer struct {
 	crash    string // part of how it ends the process
 	advice   string // where to look
 	compiler string // part of the compiler's output
-	printed  string
+	printed  string // the beginning
+
+	onlyPrinted string // all that it prints
+	transcript  string // part of the commands and replies
 }
 
 func TestAnswers(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	all := slices.Concat(answers, otherDesigns, crashes)
+	all := slices.Concat(answers, otherDesigns, crashes, beginners)
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
-		all[i].released = all[i].exercise <= 3
+		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	all = slices.Concat(all, hinted, mistaken)
+	all = slices.Concat(all, hinted, mistaken, stepByStep)
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {
@@ -66,8 +69,9 @@ func TestAnswers(t *testing.T) {
 			require.Contains(t, judged.Advice, a.advice)
 			require.Equal(t, a.advice == "", judged.Advice == "", "%s\n%s", judged.Advice, judged.Last().Message)
 			if printed := strings.TrimSpace(judged.Printed); a.printed == "" || !strings.HasPrefix(printed, a.printed) {
-				require.Equal(t, a.printed, printed)
+				require.Equal(t, a.printed+a.onlyPrinted, printed)
 			}
+			require.Contains(t, judged.Last().Transcript, a.transcript)
 			steps := map[string]bool{}
 			for _, f := range judged.Findings {
 				require.False(t, steps[f.Step], "%s was judged twice", f.Step)

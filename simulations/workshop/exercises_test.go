@@ -27,12 +27,12 @@ func starter(t *testing.T, number int) []byte {
 func TestStartersDescribeTheTask(t *testing.T) {
 	for _, e := range append(Exercises(), shopExercises()...) {
 		text := string(starter(t, e.Number))
-		require.Equal(t, 1, strings.Count(text, "TODO"), "one marked place: exercise %d", e.Number)
+		require.Equal(t, max(1, len(e.Steps)), strings.Count(text, "TODO"), "one marked place for each step: exercise %d", e.Number)
 		head, _, found := strings.Cut(text, "package exercise\n")
 		require.True(t, found)
 		require.True(t, strings.HasPrefix(head, fmt.Sprintf("// Exercise %d: %s.\n", e.Number, e.Title)), head)
-		list := strings.Count(head, "\n//  ") // of the rules
-		require.LessOrEqual(t, strings.Count(head, "\n")-list, 5, "a title, and two or three lines of task: exercise %d", e.Number)
+		task, _, _ := strings.Cut(head, "\n//  ") // the rules follow
+		require.LessOrEqual(t, strings.Count(task, "\n"), 5, "a title, and two or three lines of task: exercise %d", e.Number)
 		require.LessOrEqual(t, len(e.Title), 47, "the width of make progress")
 		for line := range strings.Lines(text) {
 			require.LessOrEqual(t, len(strings.ReplaceAll(line, "\t", "    ")), 121)
@@ -74,6 +74,11 @@ func TestExercisesNameExistingRacesAndRules(t *testing.T) {
 		}
 		for _, rule := range slices.Concat(e.Spared, slices.DeleteFunc(slices.Clone(e.After), func(name string) bool { return !isRule(name) })) {
 			require.True(t, known[rule], rule)
+		}
+		for _, step := range e.Steps {
+			for _, rule := range step.rules {
+				require.True(t, known[rule], rule)
+			}
 		}
 	}
 }
@@ -130,6 +135,7 @@ func TestResetKeepsTheReadersFiles(t *testing.T) {
 		require.NoError(t, err)
 		require.Len(t, kept, 3)
 		require.Equal(t, starter, theirs(), "what is given comes back, too, and nothing else is there")
+		require.FileExists(t, e.path(copied, testFile))
 	}
 	now, err := filepath.Glob(e.path(copied, "*.yours*"))
 	require.NoError(t, err)
