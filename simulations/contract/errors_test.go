@@ -21,7 +21,7 @@ func TestAFailureSaysWhatWasExpectedAndWhereTheRuleIs(t *testing.T) {
 		done := make(chan bool)
 		go func() { // FailNow ends the goroutine
 			defer close(done)
-			check(&ruleTest{t: &testing.T{}, errs: Errors{NotHeld: errNotHeld}, report: func(f Failure) { failure = f }})
+			check(&ruleTest{transcript: &transcript{}, t: &testing.T{}, errs: Errors{NotHeld: errNotHeld}, report: func(f Failure) { failure = f }})
 		}()
 		<-done
 		return failure.String()

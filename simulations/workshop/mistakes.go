@@ -5,18 +5,19 @@ import (
 	"strings"
 
 	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
 )
 
 var luaIndexZero = regexp.MustCompile(`\b(KEYS|ARGV)\[0\]`)
 
-// commonMistake names a mistake with Lua or go-redis that explains a broken rule, or returns "".
+// commonMistake names a mistake with Lua or go-redis that explains a broken rule or race, or returns "".
 func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
 	case strings.Contains(f.Transcript, "(time.Duration)"):
 		return "go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds()."
 	case strings.Contains(f.Transcript, `"redis: nil"`):
 		return "go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil)."
-	case !strings.Contains(f.Transcript, " EVAL "):
+	case f.Verdict != verdict.Broken:
 		return ""
 	}
 	for _, text := range files {
