@@ -55,6 +55,8 @@ func (rt *ruleTest) newToken() {
 	if !rt.hasNoToken {
 		rt.check(first != second, "tokens of two acquisitions", "two tokens", "twice the same one")
 		rt.check(len(second) >= token.MinLength, "length of the token", "enough letters to be unique", second)
+		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
+		rt.check(other != first, "first tokens of two processes", "two tokens", "twice the same one")
 	}
 }
 
