@@ -346,6 +346,7 @@ check-systems:
 
 check-docs: lab
 	$(LAB) exercises-check
+	go test -vet=off $$(go list ./... | grep /exercise)
 	$(LAB) docs-check
 
 check-race:

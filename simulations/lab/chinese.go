@@ -69,8 +69,7 @@ var _ = translate.Add(translate.Table{
 	"Random schedules for a minute:":          "随机执行一分钟：",
 	"%s: random schedules for %s, out of %s.": "$1：随机执行 $2，范围：$3。",
 	"No promise broke in %d runs. This is no proof. The table shows how likely it was, at least, to find a mistake of each depth (simulations/docs/explorer.md):": "运行了 $1 次，没有违反保证，但这不是证明。下表是发现各个深度的错误的最低概率（见 simulations/docs/explorer.md）：",
-	onServer: "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换、穷举和练习 4 的锁仍是模拟的。",
-	"The answer is short. The lock of the stage does more: %s": "答案很短，第 5 阶段的锁功能更多：$1",
+	onServer:                   "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换、穷举和练习 4 的锁仍是模拟的。",
 	downloading:                "正在下载第 $1 个模块：$2",
 	compiling:                  "正在编译：第 $1 个包，共 $2 个",
 	compilingLock:              "正在编译这把锁：第 $1 个包，共 $2 个",
@@ -98,7 +97,6 @@ var _ = translate.Add(translate.Table{
 	"a release that compares with itself (article 2)": "解锁时把 value 与它自身比较（第 2 篇文章）",
 	"a token that all processes share (article 2)":    "所有进程共用一个唯一标识（第 2 篇文章）",
 	"a time limit for sleeps only (article 3)":        "等待超时只计算休眠时间（第 3 篇文章）",
-	"Your lock has printed:":                          "你的锁输出了：",
 	"The judge has no result: %s.":                    "无法判定：$1。",
 	"The rule that was checked: %s":                   "检查的规则：$1",
 	"The rule: %s":                                    "规则：$1",
@@ -147,8 +145,7 @@ var _ = translate.Add(translate.Table{
 	handlerAsGood:    "你的代码和答案一样，通过了所有检查。",
 	handlerFails:     "你的代码还没有通过练习，原因见 $1",
 
-	"Your handler has printed:": "你的代码输出了：",
-	"ended":                     "中止",
+	"ended": "中止",
 
 	// The judge.
 	"Methods: %s. Key: %s": "方法：$1。key：$2",
