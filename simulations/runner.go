@@ -32,6 +32,9 @@ func (r *Runner) Play(t *testing.T, s world.Scenario, also ...judge.Invariant) v
 		return *r.preflight.Said
 	}
 	subject := r.preflight.Adapt(r.subject)
+	if s.OneProcess {
+		subject = inOneProcess(subject)
+	}
 	promises := append([]judge.Invariant{s.About}, also...)
 	var problem *bubble.Problem
 	report := verdict.RunRace(s, func(run func(*world.World)) {
@@ -41,4 +44,24 @@ func (r *Runner) Play(t *testing.T, s world.Scenario, also ...judge.Invariant) v
 		return verdict.OfProblem(problem)
 	}
 	return report
+}
+
+// inOneProcess returns the lock for a run in which A and B use the same copy of its package.
+func inOneProcess(subject locks.Subject) locks.Subject {
+	as := subject.As
+	if as == nil {
+		return subject
+	}
+	var first locks.Subject
+	subject.As = func(process int) locks.Subject {
+		switch process {
+		case 0:
+			first = as(0)
+			return first
+		case 1:
+			return first
+		}
+		return as(process)
+	}
+	return subject
 }

@@ -21,6 +21,9 @@ type Failure struct {
 
 	// Transcript has the last commands and replies, and what the calls have returned, one in each line.
 	Transcript string
+
+	// Admitted: TryLock has reported success although another holder has the lock, or without reaching Redis.
+	Admitted bool
 }
 
 // String returns the call and both results, in one sentence.
@@ -31,7 +34,7 @@ func (f Failure) String() string {
 // fail reports how the lock breaks the rule, and ends the test. The parameter what of the other checks is
 // Failure.What.
 func (rt *ruleTest) fail(what, expected, got string) {
-	rt.report(Failure{what, expected, got, ruleLine(), rt.transcript.String()})
+	rt.report(Failure{what, expected, got, ruleLine(), rt.transcript.String(), rt.admitted})
 	rt.t.FailNow()
 }
 
@@ -94,6 +97,7 @@ func (rt *ruleTest) mustLock(l locks.Locker, ttl time.Duration, situation ...str
 // mustNotLock calls TryLock while another process holds the lock.
 func (rt *ruleTest) mustNotLock(l locks.Locker, situation ...string) {
 	taken, err := l.TryLock(rt.ctx, briefLease)
+	rt.admitted = taken
 	what := "TryLock " + append(situation, "while another process holds the lock")[0]
 	rt.check(!taken && err == nil, what, "false", describeTry(taken, err))
 }

@@ -117,6 +117,7 @@ func (rt *ruleTest) noConnection() {
 	p := rt.process()
 	p.wire.Cut()
 	taken, err := p.TryLock(rt.ctx, longLease)
+	rt.admitted = taken
 	rt.check(!taken && err != nil, "TryLock without a connection", "false and an error", describeTry(taken, err))
 }
 

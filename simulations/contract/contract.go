@@ -154,6 +154,7 @@ type ruleTest struct {
 	report    func(Failure)
 
 	transcript *transcript
+	admitted   bool // see Failure
 	hasNoToken bool // the lock stores no token in its key, and the rule is about one
 }
 

@@ -10,7 +10,7 @@ import (
 // roles assigns each package to a part of the lab, the core first.
 var roles = []struct{ name, packages string }{
 	{"engine", "internal/search internal/sim internal/schedule trace"},
-	{"check of a lock", "world judge explorer simulations locks preflight contract verdict"},
+	{"check of a lock", "world judge explorer simulations internal/races locks preflight contract verdict"},
 	{"check of an application", "internal/appcheck shop internal/shopcheck"},
 	{"code of users", "locktest userlock foreign foreign/standin external"},
 	{"servers and clock", "embedded realredis clienthook bubble bubble/sync internal/stall"},

@@ -3,7 +3,6 @@ package explorer
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"testing"
 
 	"redislocklab/simulations/judge"
@@ -66,11 +65,9 @@ func (b Bounds) withDefaults(t *testing.T, subject locks.Subject) Bounds {
 		t.Fatalf("bounds %+v: use 1 to %d processes, -1 expiries or more, and 0 faults or more", b, world.MostActors)
 	}
 	b = b.withDefaultCounts()
-	promises := judge.Promises(subject)
 	if b.Check == nil {
-		b.Check = promises
+		b.Check = judge.Promises(subject)
 	}
-	_, waits := subject.Sample().(locks.Waiter)
-	b.OnlyCrashes = !waits && (b.OnlyCrashes || slices.Equal(b.Check, promises))
+	b.OnlyCrashes = b.OnlyCrashes || judge.OnlyCrashes(subject, b.Check)
 	return b
 }

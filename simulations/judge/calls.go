@@ -52,6 +52,9 @@ func (j *Judge) Acquired(h *Holder) {
 	}
 	for _, other := range j.holders {
 		if other != h && other.Inside && !j.Driver.Excuses(other) {
+			if !other.Lost && !h.Lost && !j.trace.HasFault() { // nothing has happened that could excuse any lock
+				j.require(Exclusion)
+			}
 			j.violate(Exclusion, trace.Overlap, other, j.ownerSince(other), "%s and %s are in the critical section at the same time", other.Name, h.Name)
 		}
 	}

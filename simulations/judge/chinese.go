@@ -46,6 +46,8 @@ var _ = translate.Add(translate.Table{
 	"the resource accepted a write by %s after one by a newer holder":                     "在新持有者写入之后，资源仍接受了 $1 的写入",
 	"a call does not return, or never stops sending commands":                             "调用没有返回，或者不停地发送命令",
 
+	"%s has released its lock, but has then created the key again": "$1 已经释放了锁，之后却又创建了 key",
+
 	halfOfNoOrphan: "no-orphan（仅限崩溃）",
 
 	meanings[0].sentence: "任何命令都不会删除或修改其他进程设置的 key。",

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"slices"
+	"time"
 
 	"redislocklab/simulations/trace"
 )
@@ -12,6 +13,20 @@ func (j *Judge) MustKeep(h *Holder) {
 	if j.Observe(nil); j.owner != h || !h.Inside {
 		j.violate(Honest, trace.NeedlessLoss, h, j.ownerSince(nil), "%s has lost its lock, but it could reach Redis", h.Name)
 	}
+}
+
+// MustExpire reports that the promise no-orphan is broken if h has crashed, and its lease ends more than limit later.
+func (j *Judge) MustExpire(h *Holder, limit time.Duration) {
+	if j.Observe(nil); j.owner == h && (j.LeaseEnd() == 0 || j.LeaseEnd() > h.Died+limit+j.extraLease+j.slack) {
+		j.require(NoOrphan)
+		j.violate(NoOrphan, trace.OutlivesOwner, h, j.ownerSince(h), "%s", j.blocksFor(h))
+	}
+}
+
+// CameBack reports that h has owned the lock again after its Unlock, and that a TTL has passed since.
+func (j *Judge) CameBack(h *Holder) {
+	j.NotReleased()
+	j.violate(NoOrphan, trace.NotReleased, h, j.ownerSince(h), "%s has released its lock, but has then created the key again", h.Name)
 }
 
 // MustOwn returns which of these processes owns the lock now; nil: none does. If that is the fault of the lock, it

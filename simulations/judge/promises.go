@@ -61,10 +61,11 @@ func (i Invariant) Meaning() string {
 // halfOfNoOrphan is the name of NoOrphan where only its first half is checked.
 const halfOfNoOrphan = "no-orphan (crashes only)"
 
-// OnlyCrashes reports whether an exploration that checks these promises of a lock checks only the first half of NoOrphan.
+// OnlyCrashes reports whether only the first half of NoOrphan is meant if these promises of a lock are checked: they are
+// the promises that it makes, and it cannot wait.
 func OnlyCrashes(subject locks.Subject, checked []Invariant) bool {
 	_, waits := subject.Sample().(locks.Waiter)
-	return !waits && slices.Equal(checked, Promises(subject))
+	return !waits && slices.Equal(slices.Sorted(slices.Values(checked)), slices.Sorted(slices.Values(Promises(subject))))
 }
 
 // Names returns the names of checked promises in the language of the output. With onlyCrashes, that of NoOrphan says

@@ -69,11 +69,12 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	lock.Dir, lock.Together = l.Dir, l.built
+	notice := l.noticer()
 	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, func(f userlock.Finding) {
 		if f.Bounds != nil {
-			l.showProgress("every interleaving: %s …", plural(f.Schedules, "schedule"))
+			notice("every interleaving: " + plural(f.Schedules, "schedule"))
 		} else {
-			l.showProgress("%s …", f.Step)
+			notice(f.Step)
 		}
 	})
 	l.showProgress("")

@@ -18,31 +18,40 @@ import (
 // be added. simulations/docs/judge-json.md describes them.
 type (
 	jsonResult struct {
-		Lock           string            `json:"lock"`
-		Verdict        verdict.Verdict   `json:"verdict"`
-		Reason         string            `json:"reason,omitempty"`
-		CompilerErrors string            `json:"compiler_errors,omitempty"`
-		Crash          string            `json:"crash,omitempty"`
-		Incomplete     bool              `json:"incomplete,omitempty"`
-		Methods        []string          `json:"methods"`
-		Key            string            `json:"key,omitempty"`
-		Kept           []judge.Invariant `json:"kept"`
-		Broken         []judge.Invariant `json:"broken"`
-		Violations     []jsonViolation   `json:"violations"`
-		Races          []jsonStep        `json:"races"`
-		Explorations   []jsonStep        `json:"explorations"`
-		Rules          []jsonStep        `json:"rules"`
+		Lock           string               `json:"lock"`
+		Verdict        verdict.Verdict      `json:"verdict"`
+		Reason         string               `json:"reason,omitempty"`
+		CompilerErrors string               `json:"compiler_errors,omitempty"`
+		Crash          string               `json:"crash,omitempty"`
+		Incomplete     bool                 `json:"incomplete,omitempty"`
+		Methods        []string             `json:"methods"`
+		Key            string               `json:"key,omitempty"`
+		Ignored        []string             `json:"ignored_methods"`
+		Watchdog       bool                 `json:"watchdog,omitempty"`
+		Consequence    userlock.Consequence `json:"consequence,omitempty"`
+		Tested         []string             `json:"tested"`
+		NotTested      []string             `json:"not_tested"`
+		Assumptions    []string             `json:"assumptions"`
+		Advice         []string             `json:"advice"`
+		Kept           []judge.Invariant    `json:"kept"`
+		Broken         []judge.Invariant    `json:"broken"`
+		Violations     []jsonViolation      `json:"violations"`
+		Races          []jsonStep           `json:"races"`
+		Explorations   []jsonStep           `json:"explorations"`
+		Rules          []jsonStep           `json:"rules"`
 	}
 
 	// jsonViolation shows how a promise breaks.
 	jsonViolation struct {
-		Promise  judge.Invariant `json:"promise"`
-		Text     string          `json:"text"`
-		Race     string          `json:"race,omitempty"`
-		Schedule string          `json:"schedule,omitempty"`
-		Replay   string          `json:"replay,omitempty"`
-		Timeline string          `json:"timeline,omitempty"`
-		Events   []jsonEvent     `json:"events"`
+		Promise     judge.Invariant      `json:"promise"`
+		Text        string               `json:"text"`
+		Consequence userlock.Consequence `json:"consequence"`
+		Solution    string               `json:"solution,omitempty"`
+		Race        string               `json:"race,omitempty"`
+		Schedule    string               `json:"schedule,omitempty"`
+		Replay      string               `json:"replay,omitempty"`
+		Timeline    string               `json:"timeline,omitempty"`
+		Events      []jsonEvent          `json:"events"`
 	}
 
 	jsonEvent struct {
@@ -93,6 +102,8 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 	result := jsonResult{
 		Lock: c.Folder, Verdict: c.Verdict, Reason: c.Reason, CompilerErrors: c.Compiler, Crash: c.Crash, Incomplete: c.Incomplete,
 		Methods: orEmpty(c.Methods), Key: c.Key, Kept: orEmpty(c.Kept), Broken: orEmpty(c.Broken),
+		Ignored: orEmpty(c.Ignored), Watchdog: c.Renews != nil,
+		Tested: orEmpty(c.Tested), NotTested: orEmpty(c.NotTested), Assumptions: orEmpty(c.Assumptions), Advice: orEmpty(c.Guidance),
 		Violations: []jsonViolation{}, Races: jsonSteps(c.Races, c.ServerRaces), Explorations: jsonSteps(c.Explorations), Rules: jsonSteps(c.Rules),
 	}
 	for i, f := range slices.Concat(c.Races, c.ServerRaces) {
@@ -100,6 +111,8 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 	}
 	for _, f := range c.Violations {
 		violation := jsonViolation{Promise: f.Invariant, Text: f.Sentence(), Race: f.Race, Replay: replayLockCommand(lock, c, f), Events: []jsonEvent{}}
+		violation.Consequence, violation.Solution = f.Consequence(), c.Solution(f)
+		result.Consequence = cmp.Or(result.Consequence, violation.Consequence)
 		if f.Run != nil {
 			violation.Schedule, violation.Timeline = f.Run.Schedule, drawing.Lanes(f.Run.Trace)
 			for _, step := range drawing.Steps(f.Run.Trace) {

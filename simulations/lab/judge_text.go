@@ -3,11 +3,10 @@ package lab
 import (
 	"cmp"
 	"fmt"
-	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
-	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/judge"
@@ -45,7 +44,11 @@ func verdictLine(c userlock.Conclusion) string {
 	}
 	switch c.Verdict {
 	case verdict.Broken:
-		return "BROKEN" + colon + list(c.Broken)
+		line := "BROKEN" + colon + list(c.Broken)
+		if len(c.Violations) > 0 {
+			line += " (" + translate.Text(string(c.Violations[0].Consequence())) + ")"
+		}
+		return line
 	case verdict.Holds:
 		if c.ServerRaces != nil && len(c.Kept) == 0 {
 			return "holds in the races; not every interleaving was tried"
@@ -83,19 +86,45 @@ func judgeDetails(lock userlock.Lock, c userlock.Conclusion, allRules bool) stri
 	if c.Incomplete {
 		text += "\n" + skippedSteps(lock, c) + "\n"
 	}
+	if c.Verdict == verdict.Holds {
+		text += sentenceList("Tested:", c.Tested) + sentenceList("Not tested:", c.NotTested) + sentenceList("Assumed:", c.Assumptions)
+	} else {
+		text += sentenceList("Not tested:", c.NotTested)
+	}
 	for _, f := range slices.Backward(c.Violations) { // the worst is next to the advice
-		text += "\n" + runBlock(f.Story)
-		if remark := f.Remark(); remark != "" {
-			text += "\n" + remark + "\n"
-		}
-		if replay := replayLockCommand(lock, c, f); replay != "" {
-			text += "\n" + markdown.Fence("text", commands.Fold(markdown.Width-4, "Again: ", replay)+"\n")
-		}
+		text += "\n" + violationText(lock, c, f)
 	}
-	if c.Verdict == verdict.NotJudged {
-		return text + "\n"
+	text += "\n"
+	for _, sentence := range c.Guidance {
+		text += keepCommand(translate.Text(sentence)) + "\n\n"
 	}
-	return text + "\n" + advice(lock, c) + "\n\n"
+	return text
+}
+
+// sentenceList returns a list with a heading; "" if it is empty.
+func sentenceList(heading string, sentences []string) string {
+	if len(sentences) == 0 {
+		return ""
+	}
+	return "\n" + heading + "\n- " + strings.Join(sentences, "\n- ") + "\n"
+}
+
+var finalCommand = regexp.MustCompile(`([:：] ?)([\w./]+ (?:stage\d|beyond))$`)
+
+// keepCommand marks the command at the end of a sentence as code, which stays on one line.
+func keepCommand(sentence string) string { return finalCommand.ReplaceAllString(sentence, "$1`$2`") }
+
+// violationText shows a run that breaks a promise, its consequence, and how to repeat it.
+func violationText(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding) string {
+	text := runBlock(strings.TrimRight(f.Story, "\n") + "\n" + translate.Text("Consequence: "+string(f.Consequence())+".") + "\n")
+	if remark := f.Remark(); remark != "" {
+		text += "\n" + remark + "\n"
+	}
+	text += "\n" + markdown.Fence("text", commands.Fold(markdown.Width-4, "Again: ", replayLockCommand(lock, c, f))+"\n")
+	if f.OnServer && lock.Program == "" {
+		text += "\nIt happened on your server: use the same REDIS_URL.\n"
+	}
+	return text
 }
 
 // skippedSteps says that steps are missing. A program in another language cannot end the process of the judge.
@@ -104,85 +133,6 @@ func skippedSteps(lock userlock.Lock, c userlock.Conclusion) string {
 		return "The judge has skipped the remaining steps."
 	}
 	return "The judge has skipped the remaining steps, because the lock ends the process."
-}
-
-// raceTable compares the verdicts of the races with those of two stages. It omits the races that need a method
-// that the lock does not have.
-func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
-	text := "| race | promise | this lock | stage 3 | stage 5 |"
-	switch {
-	case c.ServerRaces != nil && lock.Program != "":
-		text += " in real time |"
-	case c.ServerRaces != nil:
-		text += " on your server |"
-	}
-	text += "\n|---|---|---|---|---|\n"
-	hasUncounted := false
-	result := func(f userlock.Finding) string {
-		if c.Counts(f) {
-			return string(cmp.Or(f.Verdict, "ended"))
-		}
-		hasUncounted = true
-		return string(f.Verdict) + "*"
-	}
-	ranOnServer := func(race string) bool {
-		return slices.ContainsFunc(c.ServerRaces, func(f userlock.Finding) bool { return f.Race == race && f.Verdict != verdict.NotOffered })
-	}
-	for _, f := range c.Races {
-		if f.Verdict == verdict.NotOffered {
-			if !ranOnServer(f.Race) {
-				continue
-			}
-			f.Verdict = "–"
-		}
-		race, _ := simulations.FindScenario(f.Race, simulations.Scenarios())
-		text += fmt.Sprintf("| %s | %s | %s | %s | %s |", f.Race, race.About, result(f),
-			simulations.Expected(f.Race, "stage3"), simulations.Expected(f.Race, "stage5"))
-		for _, onServer := range c.ServerRaces {
-			if onServer.Race == f.Race {
-				text += fmt.Sprintf(" %s |", result(onServer))
-			}
-		}
-		text += "\n"
-	}
-	if c.RealTime != "" {
-		text += "\nThe lock is judged only in real time, because " + c.RealTime + ".\n"
-	}
-	switch {
-	case hasUncounted && lock.Bounds.Check != nil:
-		text += "\n`*` PROMISES does not include this, so it does not affect the verdict.\n"
-	case hasUncounted:
-		text += "\n`*` The lock does not promise to hold here. This does not affect the verdict.\n"
-	}
-	return text + otherViolations(c) + otherReasons(c)
-}
-
-// otherReasons says why races are not judged, unless the verdict says it.
-func otherReasons(c userlock.Conclusion) (text string) {
-	var reasons []string
-	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
-		known := slices.Contains(reasons, f.Reason) || c.Verdict == verdict.NotJudged && f.Reason == c.Reason
-		if f.Verdict == verdict.NotJudged && !known {
-			reasons = append(reasons, f.Reason)
-			text += fmt.Sprintf("\nSome races are not judged: %s.\n", f.Reason)
-		}
-	}
-	return text
-}
-
-// otherViolations names the races in which the lock breaks a promise other than the one in their row of the table.
-func otherViolations(c userlock.Conclusion) (text string) {
-	races := map[judge.Invariant][]string{}
-	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
-		race, _ := simulations.FindScenario(f.Race, simulations.Scenarios())
-		if f.Verdict == verdict.Broken && f.Invariant != race.About && c.Counts(f) && !slices.Contains(races[f.Invariant], f.Race) {
-			races[f.Invariant] = append(races[f.Invariant], f.Race)
-		}
-	}
-	for _, promise := range slices.Sorted(maps.Keys(races)) {
-		text += fmt.Sprintf("\nThe promise that breaks in %s is %s.\n", strings.Join(races[promise], ", "), promise)
-	}
-	return text
 }
 
 // explorations says which promises hold in every interleaving.
@@ -206,20 +156,20 @@ func explorations(c userlock.Conclusion) (text string) {
 			text, lines = text+markdown.Fence("text", lines), ""
 		}
 	}
-	if untried := c.Untried(); untried != "" && c.Reason != untried {
-		text += "\n*stopped*: " + untried + ". Until then, these promises were not broken.\n"
-	}
 	return text
 }
 
-// replayLockCommand returns the make command that repeats the run of a finding; "" if there is no run, or if only
-// the server of REDIS_URL shows it, because a replay is simulated.
+// replayLockCommand returns the command that repeats the run of a finding. If that is neither a race nor a schedule, a
+// violation is repeated by judging the lock again, and other findings have no command.
 func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding) string {
-	if f.Replay() == "" || f.OnServer {
+	switch {
+	case f.Replay() == "" && f.Verdict == verdict.Broken:
+		return commands.Make("judge", c.Argument)
+	case f.Replay() == "":
 		return ""
 	}
 	promises := ""
-	if f.Bounds != nil && (len(f.Checked) < len(c.Explorations[0].Checked) || lock.Bounds.Check != nil) {
+	if f.Bounds != nil && (len(f.Checked) < len(c.Explorations[0].Checked) || f.Bounds.OnlyCrashes != c.Explorations[0].Bounds.OnlyCrashes || lock.Bounds.Check != nil) {
 		if promises = string(f.Invariant); f.Invariant == judge.Sound { // which every run checks
 			promises = commands.List(f.Checked)
 		}

@@ -48,9 +48,9 @@ func (l *Lab) showingBuilds(ctx context.Context) context.Context {
 	return foreign.WithProgress(ctx, l.buildReporter())
 }
 
-// buildReporter returns a function that updates the progress line. Without a terminal, it prints a notice now and then.
+// buildReporter returns a function that shows the progress of a build.
 func (l *Lab) buildReporter() func(foreign.Progress) {
-	last := time.Now()
+	notice := l.noticer()
 	return func(p foreign.Progress) {
 		text := fmt.Sprintf(compiling, p.Number, p.Total)
 		if p.Module != "" {
@@ -58,9 +58,20 @@ func (l *Lab) buildReporter() func(foreign.Progress) {
 		} else if p.OfLock {
 			text = fmt.Sprintf(compilingLock, p.Number, p.Total)
 		}
-		switch {
-		case p.Number == 0:
+		if p.Number == 0 {
 			l.showProgress("")
+		} else {
+			notice(text)
+		}
+	}
+}
+
+// noticer returns a function that shows what the lab is doing: in the progress line, or without a terminal now and then in a
+// line of its own.
+func (l *Lab) noticer() func(text string) {
+	last := time.Now()
+	return func(text string) {
+		switch {
 		case l.Progress != nil:
 			l.showProgress("%s …", text)
 		case l.Notices != nil && time.Since(last) >= noticeInterval:

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"strings"
 
-	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -47,7 +47,7 @@ func (l *Lab) replayLock(args []string) error {
 	if err != nil {
 		return err
 	}
-	if _, err := simulations.FindScenario(run, simulations.Scenarios()); err == nil {
+	if _, err := races.Find(run); err == nil {
 		lock.Race = run
 	} else if lock.Schedule = run; run == "" {
 		return errors.New("SCHEDULE or RACE is missing: " + commands.MakeExample("replay-lock"))

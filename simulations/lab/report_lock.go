@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/report"
+	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -45,9 +48,10 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 		r.source = filepath.Join(cmp.Or(l.Dir, l.Root), r.source)
 	}
 	page := report.Page{Title: c.Folder + ": " + verdictLine(c)}
-	races := r.raceTable(l.T)
-	if races.Rows != nil { // the lock has not ended the process before
-		page.Tables = []report.Table{races}
+	page.Summary = slices.Concat(c.Guidance, labelled("Tested:", c.Tested), labelled("Not tested:", c.NotTested), labelled("Assumed:", c.Assumptions))
+	table := r.raceTable(l.T)
+	if table.Rows != nil { // the lock has not ended the process before
+		page.Tables = []report.Table{table}
 	}
 	for _, f := range c.Explorations {
 		page.Orders, page.Bounds = append(page.Orders, r.run(f)), c.Explorations[0].Bounds.String()
@@ -58,8 +62,8 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 			page.Notes = append(page.Notes, fmt.Sprintf("%s: %s", f.Invariant, f.Sentence()))
 			continue
 		}
-		highlight := report.Highlight{Title: f.Run.Violation.String(), Runs: []report.Run{run}}
-		for _, row := range races.Rows {
+		highlight := report.Highlight{Title: f.Run.Violation.String() + " " + translate.Text("Consequence: "+string(f.Consequence())+"."), Runs: []report.Run{run}}
+		for _, row := range table.Rows {
 			for _, other := range row {
 				if f.Race != "" && other.Race == f.Race && other.Verdict == verdict.Holds && len(highlight.Runs) == 1 {
 					highlight.Runs = append(highlight.Runs, other)
@@ -71,6 +75,18 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 	return page
 }
 
+// labelled returns the sentences as one paragraph after a label; nil if there are none.
+func labelled(label string, sentences []string) []string {
+	if len(sentences) == 0 {
+		return nil
+	}
+	paragraph := translate.Text(label)
+	for _, sentence := range sentences {
+		paragraph += " " + translate.Text(sentence)
+	}
+	return []string{paragraph}
+}
+
 // raceTable has a column for the lock, one for its races on a real server if there are any, and two for stages.
 func (r lockReport) raceTable(t *testing.T) report.Table {
 	table := report.Table{Title: "Your lock, beside stage 3 and stage 5", Locks: []string{r.Folder}}
@@ -78,19 +94,24 @@ func (r lockReport) raceTable(t *testing.T) report.Table {
 		table.Locks = append(table.Locks, r.Folder+realServer)
 	}
 	stages := []locks.Subject{simulations.Stages()[2], simulations.Stages()[4]}
-	for _, stage := range stages {
+	runners, traits := make([]*simulations.Runner, len(stages)), make([]races.Traits, len(stages))
+	for i, stage := range stages {
 		table.Locks = append(table.Locks, stage.Name)
+		runners[i] = simulations.NewRunner(stage)
+		traits[i] = races.TraitsOf(t, stage, runners[i])
 	}
 	for _, f := range r.Races {
 		row := []report.Run{r.run(f)}
-		for _, other := range r.ServerRaces {
-			if other.Race == f.Race {
-				row = append(row, r.run(other))
+		if r.ServerRaces != nil {
+			onServer := userlock.Finding{Race: f.Race, OnServer: true, Verdict: verdict.NotOffered, Reason: "the race is only simulated"}
+			if i := slices.IndexFunc(r.ServerRaces, func(other userlock.Finding) bool { return other.Race == f.Race }); i >= 0 {
+				onServer = r.ServerRaces[i]
 			}
+			row = append(row, r.run(onServer))
 		}
-		race, _ := simulations.FindScenario(f.Race, simulations.Scenarios())
-		for _, stage := range stages {
-			row = append(row, report.OfRace(race, stage, simulations.Play(t, race, stage)))
+		race, _ := races.Find(f.Race)
+		for i, stage := range stages {
+			row = append(row, report.OfRace(race.Scenario, stage, runners[i].Play(t, race.For(traits[i]))))
 		}
 		table.Rows = append(table.Rows, row)
 	}
@@ -111,7 +132,7 @@ func (r lockReport) run(f userlock.Finding) report.Run {
 	}
 	run.Verdict, run.Reason, run.Schedules = f.Verdict, f.Reason, f.Schedules
 	run.What, run.About = report.OneInterleaving, f.Invariant
-	if race, err := simulations.FindScenario(f.Race, simulations.Scenarios()); err == nil {
+	if race, err := races.Find(f.Race); err == nil {
 		run.What, run.About = race.What, race.About
 	}
 	return run

@@ -64,6 +64,22 @@ func report(t *testing.T, c userlock.Conclusion) {
 	if c.Verdict == verdict.NotJudged {
 		t.Error(translate.Text("not judged: " + c.Reason))
 	}
+	if text := summary(c); text != "" {
+		t.Log(text)
+	}
+}
+
+// summary says what the verdict means, with the sentences of make judge.
+func summary(c userlock.Conclusion) (text string) {
+	for _, list := range []struct {
+		heading   string
+		sentences []string
+	}{{"Tested:", c.Tested}, {"Not tested:", c.NotTested}, {"Assumed:", c.Assumptions}, {"Advice:", c.Guidance}} {
+		if len(list.sentences) > 0 {
+			text += "\n" + translate.Lines(list.heading+"\n- "+strings.Join(list.sentences, "\n- "))
+		}
+	}
+	return text
 }
 
 // describe returns the result of an exploration, with the number of schedules if all were tried and could be counted.
@@ -80,7 +96,7 @@ func fail(t *testing.T, f userlock.Finding) {
 	if remark := f.Remark(); remark != "" {
 		text += markdown.Wrap(translate.Text(remark)) + "\n"
 	}
-	t.Errorf("BROKEN: %s\n\n%s%s", f.Invariant, text, translate.Text("Again: "+command(t.Name())))
+	t.Errorf("BROKEN: %s (%s)\n\n%s%s", f.Invariant, translate.Text(string(f.Consequence())), text, translate.Text("Again: "+command(t.Name())))
 }
 
 // command returns the command that repeats a test. It works in every folder of the module.

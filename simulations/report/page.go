@@ -22,6 +22,7 @@ import (
 // Page is the content of the page.
 type Page struct {
 	Title      string      // "": it is about the locks of the lab
+	Summary    []string    // paragraphs at the top: what a verdict means
 	Notes      []string    // texts at the top, such as a message of the Go runtime
 	Highlights []Highlight // the page opens with the first one
 	Tables     []Table

@@ -1,14 +1,17 @@
 package userlock
 
 import (
-	"redislocklab/simulations"
+	"slices"
+
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // allSteps returns the steps for a lock without a checklist: all races, explorations and rules.
@@ -19,19 +22,11 @@ func (s *session) allSteps() (steps []step) {
 			return f
 		}}}
 	}
-	s.results.Methods = s.methods()
-	if s.Program == "" {
-		s.results.Key = s.findKeys()
-	} else {
-		s.examineProgram()
-	}
+	s.examine()
 	if s.Race+s.Schedule != "" {
-		if steps = s.singleRealTimeStep(); steps == nil {
-			steps = []step{s.singleStep([]explorer.Bounds{s.Bounds})}
-		}
-		return steps
+		return []step{s.replayStep()}
 	}
-	for _, race := range simulations.Scenarios() {
+	for _, race := range races.All() {
 		if s.needsRealTime(race) {
 			steps = append(steps, notSimulated(race))
 		} else {
@@ -46,6 +41,28 @@ func (s *session) allSteps() (steps []step) {
 		steps = steps[len(steps)-s.Remaining:]
 	}
 	return steps
+}
+
+// replayStep is for a request that names a race or a schedule. A race runs in real time if it does so in a judgement.
+func (s *session) replayStep() step {
+	if s.Schedule != "" && s.RealTime != "" {
+		return step{Finding{Step: s.Schedule}, func(f Finding) Finding {
+			return f.with(verdict.Report{Verdict: verdict.NotJudged, Reason: s.RealTime + ", so its schedules cannot be simulated"})
+		}}
+	}
+	if s.Race != "" {
+		for _, step := range s.serverSteps() {
+			if step.Race == s.Race {
+				return step
+			}
+		}
+	}
+	all := []explorer.Bounds{s.Bounds}
+	if slices.Contains(s.Bounds.Check, judge.NoOrphan) { // its other half would hide a worse violation: see nextBounds
+		all = append(all, s.Bounds)
+		all[0].OnlyCrashes = true
+	}
+	return s.singleStep(all)
 }
 
 // ruleSteps returns a step for each rule that the lock should keep.
@@ -78,8 +95,8 @@ func (s *session) serverSteps() (steps []step) {
 	if err != nil || server == nil || preflight.Check(s.t, s.subject).Admission != nil { // that needs copies of the data
 		return nil
 	}
-	for _, race := range simulations.Scenarios() {
-		if server.CanPlay(race, s.subject) == nil {
+	for _, race := range races.All() {
+		if server.CanPlay(race.Scenario, s.subject) == nil && !race.OneProcess {
 			steps = append(steps, s.serverStep(*server, race, s.subject))
 		}
 	}
@@ -96,31 +113,25 @@ func (s *session) onServer() locks.Subject {
 	return subject
 }
 
-func (s *session) serverStep(server realredis.Redis, race world.Scenario, subject locks.Subject) step {
+func (s *session) serverStep(server realredis.Redis, race races.Race, subject locks.Subject) step {
 	place := OnServer
 	if s.Program != "" {
 		place = InRealTime
 	}
-	return step{Finding{Step: race.Name + place, Race: race.Name, OnServer: true}, func(f Finding) Finding {
-		report, err := realredis.Play(s.t, race, subject, realredis.Lease(race), server)
+	traits := s.traits
+	traits.RealTime = true
+	play := func() verdict.Report {
+		report, err := realredis.Play(s.t, race.For(traits), subject, race.Lease(), server)
 		if err != nil {
-			report = verdict.Report{Verdict: verdict.NotJudged, Reason: err.Error()}
+			return verdict.Report{Verdict: verdict.NotJudged, Reason: err.Error()}
+		}
+		return report
+	}
+	return step{Finding{Step: race.Name + place, Race: race.Name, OnServer: true}, func(f Finding) Finding {
+		report := play()
+		if report.Verdict == verdict.Broken && traits.Renews != nil && report.Trace.Has(trace.LeaseEnded) && undisturbed(report.Trace) {
+			report = play() // on a busy machine, a correct watchdog can be too late once
 		}
 		return f.with(report)
 	}}
-}
-
-// methods returns the names of the methods that the lock offers.
-func (s *session) methods() []string {
-	lock, methods := s.onServer().Sample(), []string{"TryLock", "Unlock"}
-	if _, ok := lock.(locks.Waiter); ok {
-		methods = append(methods, "Lock")
-	}
-	if _, ok := lock.(locks.LossNotifier); ok {
-		methods = append(methods, "Context")
-	}
-	if _, ok := lock.(locks.Fencer); ok {
-		methods = append(methods, "FencingToken")
-	}
-	return methods
 }

@@ -13,7 +13,7 @@ import (
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/foreign/standin"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
@@ -36,11 +36,7 @@ type request struct {
 
 // results is what the child process returns, in a file that it replaces whenever there is something new.
 type results struct {
-	Methods   []string
-	Key       string
-	RealTime  string            // see Judged
-	Promises  []judge.Invariant // see Judged
-	Findings  []Finding
+	Judged
 	Remaining int // steps, with the one that runs; 0: the child has finished
 }
 
@@ -75,7 +71,8 @@ type session struct {
 	subject locks.Subject
 	errs    contract.Errors
 	results results
-	races   *simulations.Runner // nil before the first race, when subject may still change
+	runner  *simulations.Runner // nil before the first race, when subject may still change
+	traits  races.Traits
 
 	// For the lock of a program:
 	program  *external.Program

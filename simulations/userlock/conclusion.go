@@ -2,10 +2,13 @@ package userlock
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
-	"redislocklab/simulations"
+	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -24,49 +27,45 @@ type Conclusion struct {
 	ServerRaces  []Finding // on the server of REDIS_URL
 	Explorations []Finding // with all promises; after a violation, again without the broken one
 	Rules        []Finding // of the contract
-	Violations   []Finding // one for each promise in Broken
+	Violations   []Finding // the worst one for each promise in Broken
+
+	// What the verdict means, in English sentences that package translate knows. Every format shows these.
+	Tested, NotTested, Assumptions, Guidance []string
+
+	selected bool // the user has chosen the promises
 }
 
-// Conclude returns the conclusion about the lock that was judged.
+// Conclude returns the conclusion about the lock that was judged. The verdict is Broken if there is a violation that counts,
+// and otherwise Holds only if every check that could have found one has run.
 func (j Judged) Conclude(lock Lock) Conclusion {
-	c := Conclusion{Folder: lock.name(), Argument: lock.argument(), Judged: j, Reason: j.Reason}
+	c := Conclusion{Folder: lock.name(), Argument: lock.argument(), Judged: j, selected: lock.Bounds.Check != nil}
 	c.sortFindings()
-	for _, f := range c.Explorations {
-		c.addViolation(f)
+	if c.Promises == nil && len(c.Explorations) > 0 {
+		c.Promises, c.OnlyCrashes = c.Explorations[0].Checked, c.Explorations[0].Bounds.OnlyCrashes
 	}
-	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
-		if c.promised(f) {
-			c.addViolation(f)
-		}
+	c.Violations, c.Reason = c.worstViolations(), c.whyIncomplete()
+	for _, f := range c.Violations {
+		c.Broken = append(c.Broken, f.Invariant)
 	}
-	if n := len(c.Explorations); len(c.Violations) == 0 && n > 0 && c.Explorations[n-1].Verdict == verdict.Stopped {
-		c.Reason = c.Untried()
+	switch {
+	case c.Broken != nil: // whatever else could not be judged
+		c.Verdict = verdict.Broken
+	case c.Reason != "":
+		c.Verdict = verdict.NotJudged
+		return c
+	default:
+		c.Verdict = verdict.Holds
 	}
-	hasVerdict := func(f Finding) bool { return f.Verdict == verdict.Holds || f.Verdict == verdict.Broken }
-	if slices.ContainsFunc(c.ServerRaces, hasVerdict) {
-		c.Reason = "" // the server supports what the embedded Redis does not
-		for _, f := range c.ServerRaces {
-			if c.Promises != nil && f.Verdict == verdict.NotJudged { // no other result replaces it
-				c.Reason = f.Reason
-			}
-		}
+	if last := c.lastExploration(); last.Verdict == verdict.Holds {
+		c.Kept = slices.DeleteFunc(slices.Clone(last.Checked), func(i judge.Invariant) bool { return slices.Contains(c.Broken, i) })
 	}
-	if j.Crash != "" {
-		c.addViolation(Finding{Verdict: verdict.Broken, Invariant: judge.Sound, Message: j.Crash, Story: j.Crash + "\n"})
-	}
-	slices.SortStableFunc(c.Violations, func(a, b Finding) int {
-		return cmp.Compare(slices.Index(judge.Invariants(), a.Invariant), slices.Index(judge.Invariants(), b.Invariant))
-	})
-	c.decide()
+	c.Tested, c.NotTested, c.Assumptions, c.Guidance = c.tested(), c.notTested(), c.assumptions(), c.guidance()
 	return c
 }
 
 // sortFindings assigns each finding to what it tests.
 func (c *Conclusion) sortFindings() {
 	for _, f := range c.Findings {
-		if f.Verdict == verdict.NotJudged && f.RuleName == "" { // without one rule, there is still a verdict
-			c.Reason = f.Reason
-		}
 		switch {
 		case f.OnServer:
 			c.ServerRaces = append(c.ServerRaces, f)
@@ -80,48 +79,104 @@ func (c *Conclusion) sortFindings() {
 	}
 }
 
-// addViolation keeps the first violation of each promise.
-func (c *Conclusion) addViolation(f Finding) {
-	known := func(other Finding) bool { return other.Invariant == f.Invariant }
-	if f.Verdict == verdict.Broken && !slices.ContainsFunc(c.Violations, known) {
-		c.Violations = append(c.Violations, f)
+func (c Conclusion) lastExploration() (last Finding) {
+	if n := len(c.Explorations); n > 0 {
+		last = c.Explorations[n-1]
 	}
+	return last
 }
 
-// promised reports whether the lock made the promise that a race broke. Races with servers of their own do
-// not count, because they break every lock on one server. A lock without Lock need not handle a lost reply.
-func (c *Conclusion) promised(f Finding) bool {
-	race, _ := simulations.FindScenario(f.Race, simulations.Scenarios())
-	promised := len(c.Explorations) > 0 && slices.Contains(c.Explorations[0].Checked, f.Invariant)
-	onlyCrashes := len(c.Explorations) > 0 && c.Explorations[0].Bounds.OnlyCrashes
-	if c.Promises != nil {
-		promised, onlyCrashes = slices.Contains(c.Promises, f.Invariant), !slices.Contains(c.Methods, "Lock")
+// worstViolations returns a violation for each broken promise, the worst first. Of two that are equally bad, it prefers
+// that of an exploration, which is the simplest run.
+func (c Conclusion) worstViolations() (worst []Finding) {
+	all := slices.Concat(c.Explorations, c.Races, c.ServerRaces)
+	if c.Crash != "" {
+		all = append(all, Finding{Race: c.Last().Race, Verdict: verdict.Broken, Invariant: judge.Sound, Message: c.Crash, Story: c.Crash + "\n"})
 	}
-	if f.Invariant == judge.NoOrphan && onlyCrashes && f.Run != nil {
-		promised = promised && judge.IsCrashConflict(f.Run.Trace)
+	for _, rule := range c.Rules {
+		all = append(all, rule.asViolation())
 	}
-	return !race.OwnServers && (promised || !slices.Contains(judge.Invariants(), f.Invariant))
+	all = slices.DeleteFunc(all, func(f Finding) bool { return !c.isViolation(f) })
+	slices.SortStableFunc(all, compareSeverity)
+	for _, f := range all {
+		if !slices.ContainsFunc(worst, func(other Finding) bool { return other.Invariant == f.Invariant }) {
+			worst = append(worst, f)
+		}
+	}
+	return worst
 }
 
 // Counts reports whether the result of a race can change the verdict. If not, the race breaks a promise that the
 // lock does not make.
-func (c *Conclusion) Counts(f Finding) bool { return f.Verdict != verdict.Broken || c.promised(f) }
+func (c *Conclusion) Counts(f Finding) bool { return f.Verdict != verdict.Broken || c.isViolation(f) }
 
-// decide sets the verdict, and which promises are kept and broken.
-func (c *Conclusion) decide() {
-	for _, f := range c.Violations {
-		c.Broken = append(c.Broken, f.Invariant)
-	}
+// isViolation reports whether a finding makes the verdict Broken.
+func (c Conclusion) isViolation(f Finding) bool {
+	race, _ := races.Find(f.Race)
 	switch {
-	case c.Broken != nil: // whatever else could not be judged
-		c.Verdict = verdict.Broken
-	case c.Reason != "":
-		c.Verdict = verdict.NotJudged
-		return
-	default:
-		c.Verdict = verdict.Holds
+	case f.Verdict != verdict.Broken:
+		return false
+	case f.Invariant == judge.Sound:
+		return true
+	case race.OwnServers: // it breaks every lock on one server
+		return false
+	case !slices.Contains(c.Promises, f.Invariant):
+		return !c.selected && (f.Race == "" || c.noLockMay(f, race)) // other checks report only what no lock may do
+	case f.Invariant == judge.NoOrphan && c.OnlyCrashes && f.Race != "" && f.Run != nil:
+		return judge.IsCrashConflict(f.Run.Trace) || !f.Run.Trace.HasFault()
 	}
-	if n := len(c.Explorations); n > 0 && c.Explorations[n-1].Verdict == verdict.Holds {
-		c.Kept = slices.DeleteFunc(slices.Clone(c.Explorations[n-1].Checked), func(i judge.Invariant) bool { return slices.Contains(c.Broken, i) })
-	}
+	return true
 }
+
+// noLockMay reports whether a race shows what no lock may do, whatever it promises: a success that Redis has not granted,
+// or two holders without a fault. The end of a lease excuses a lock, unless its watchdog could have prevented it.
+func (c Conclusion) noLockMay(f Finding, race races.Race) bool {
+	if f.Invariant != judge.Exclusion || f.Run == nil {
+		return false
+	}
+	run := f.Run.Trace
+	renews := slices.Contains(c.Renews, "TryLock") || c.Renews != nil && race.Further()
+	return f.conflict().Conflict.Kind == trace.NeverAcquired || !run.HasFault() && !run.Has(trace.LeaseEnded) || renews && undisturbed(run)
+}
+
+// undisturbed reports whether a run has neither a fault nor a pause.
+func undisturbed(run trace.Trace) bool { return !run.HasFault() && !run.Has(trace.Stopped) }
+
+// whyIncomplete returns why a check that could have found a violation has no result; "": all have one.
+func (c Conclusion) whyIncomplete() string {
+	reason := c.Judged.Reason
+	for _, f := range c.Findings {
+		if f.Verdict == verdict.NotJudged && c.isNeeded(f) {
+			reason = cmp.Or(reason, f.Reason)
+		}
+	}
+	last := c.lastExploration()
+	switch {
+	case reason != "" || len(c.Violations) > 0:
+		return reason
+	case c.Incomplete:
+		return "the judge has skipped some steps"
+	case last.Verdict == verdict.Stopped:
+		return c.Untried()
+	case last.Verdict == verdict.Broken:
+		return fmt.Sprintf("every run breaks %s before it can test %s", last.Invariant, commands.List(c.Promises))
+	}
+	return ""
+}
+
+// isNeeded reports whether the verdict depends on a check that was not judged. A real server can replace a simulation that
+// cannot run the lock at all.
+func (c Conclusion) isNeeded(f Finding) bool {
+	onlyOnServer := slices.ContainsFunc(c.ServerRaces, Finding.hasVerdict) && !slices.ContainsFunc(c.Races, Finding.hasVerdict)
+	if onlyOnServer && !f.OnServer || f.Convention {
+		return false
+	}
+	if f.Race == "" {
+		return true
+	}
+	race, _ := races.Find(f.Race)
+	replaced := slices.ContainsFunc(c.ServerRaces, func(other Finding) bool { return other.Race == f.Race && other.hasVerdict() })
+	return !replaced && !race.OwnServers && (slices.Contains(c.Promises, race.About) || !c.selected && race.Further())
+}
+
+func (f Finding) hasVerdict() bool { return f.Verdict == verdict.Holds || f.Verdict == verdict.Broken }

@@ -8,7 +8,6 @@ import (
 
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
 
@@ -46,12 +45,11 @@ func (s *session) exploreAllBreaks(Finding) Finding {
 
 // firstBounds leaves a third of the commands for explorations after the first.
 func (s *session) firstBounds() explorer.Bounds {
-	bounds, promises := s.Bounds, judge.Promises(s.subject)
-	unasked := func(i judge.Invariant) bool { return !slices.Contains(bounds.Check, i) }
-	if bounds.Check == nil || len(bounds.Check) == len(promises) && !slices.ContainsFunc(promises, unasked) {
-		_, waits := s.subject.Sample().(locks.Waiter)
-		bounds.Check, bounds.OnlyCrashes = promises, !waits
+	bounds := s.Bounds
+	if bounds.Check == nil {
+		bounds.Check = judge.Promises(s.subject)
 	}
+	bounds.OnlyCrashes = judge.OnlyCrashes(s.subject, bounds.Check)
 	bounds.MaxStates = cmp.Or(bounds.MaxStates, maxStates)
 	bounds.MaxCommands = (bounds.MaxCommands*2 + 2) / 3
 	return bounds
@@ -66,6 +64,9 @@ func nextBounds(bounds explorer.Bounds, found Finding, first bool) (next explore
 		return bounds, true
 	case found.Verdict != verdict.Broken:
 		return bounds, false
+	case found.Invariant == judge.NoOrphan && !bounds.OnlyCrashes && found.Consequence() == Delay: // the lock may also stay blocked
+		bounds.OnlyCrashes = true
+		return bounds, true
 	case len(rest) < len(bounds.Check):
 		bounds.Check = rest
 		return bounds, len(rest) > 0

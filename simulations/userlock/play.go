@@ -58,9 +58,7 @@ func (s *session) playGame() game.End {
 			standin.Heart.Add(1)
 		}
 	}()
-	if s.program == nil {
-		s.findKeys()
-	} else if s.examineProgram(); s.RealTime != "" {
+	if s.examine(); s.RealTime != "" {
 		fmt.Fprintf(os.Stderr, "\n%s%s, so its schedules cannot be simulated\n", standin.Refused, s.RealTime)
 		os.Exit(1)
 	}

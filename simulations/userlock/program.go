@@ -154,7 +154,8 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 	} else if err != nil {
 		return Judged{}, 0, err
 	}
-	j = Judged{Methods: r.Methods, Key: r.Key, RealTime: r.RealTime, Promises: r.Promises, Findings: r.Findings, Printed: p.lock.RealPaths(output)}
+	j = r.Judged
+	j.Printed = p.lock.RealPaths(output)
 	for i := range j.Findings {
 		j.Findings[i].render()
 	}

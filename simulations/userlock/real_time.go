@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -9,7 +10,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
@@ -26,18 +27,12 @@ const InRealTime = " in real time"
 // leaseOfTest is long enough for locks that round their leases to seconds.
 const leaseOfTest = time.Second
 
-// examineProgram finds out which promises the lock of a program makes. It uses the lock once, to find its key, and whether
-// the program sends commands between two calls.
+// examineProgram uses the lock of a program, to find its key, and whether the program sends commands between two calls.
 func (s *session) examineProgram() {
-	s.results.Promises = judge.Promises(s.realTime)
-	if s.Bounds.Check != nil {
-		s.results.Promises = s.Bounds.Check
-	}
 	locks.WithRedis(func(connect func() redis.UniversalClient) {
 		s.results.Key = s.useOnce(s.realTime, leaseOfTest, connect, func(lease time.Duration) {
-			if s.RealTime == "" {
-				const late = time.Second // on a busy machine
-				s.RealTime = s.program.AwaitCommandBetweenCalls(min(max(lease, leaseOfTest)+late, 30*time.Second))
+			if reason := s.awaitRenewal(lease); reason != "" {
+				s.RealTime, s.traits.Renews = cmp.Or(s.RealTime, reason), []string{"TryLock"}
 			}
 			if lease > 2*leaseOfTest {
 				s.unfit = fmt.Sprintf("the lease of the lock is %s, but the call asks for %s", lease.Round(time.Second), leaseOfTest)
@@ -45,38 +40,50 @@ func (s *session) examineProgram() {
 		})
 	})
 	locks.WithRedis(s.program.CheckTry)
+	if s.traits.Renews == nil && slices.Contains(s.results.Methods, "Lock") {
+		locks.WithRedis(s.examineWait)
+	}
 	s.results.RealTime = s.RealTime
 }
 
-// needsRealTime reports whether the simulation cannot run a race with the lock of a program.
-func (s *session) needsRealTime(race world.Scenario) bool {
-	if s.Program == "" || race.OwnServers && s.RealTime == "" {
-		return false
+// examineWait finds out whether a program has a watchdog only for a lock that it has waited for.
+func (s *session) examineWait(connect func() redis.UniversalClient) {
+	ctx, cancel := context.WithTimeout(context.Background(), world.TTL)
+	defer cancel()
+	lock := s.realTime.New(connect(), nameOfSample)
+	if lock.(locks.Waiter).Lock(ctx, leaseOfTest) != nil {
+		return
 	}
-	lock := s.realTime.Sample()
-	_, waits := lock.(locks.Waiter)
-	_, notifies := lock.(locks.LossNotifier)
-	return s.RealTime != "" || waits && race.Waits || notifies && (race.About == judge.Exclusion || race.About == judge.Told || race.Renews)
+	if s.awaitRenewal(leaseOfTest) != "" {
+		s.traits.Renews = []string{"Lock"}
+	}
+	_ = lock.Unlock(ctx)
 }
 
-// singleRealTimeStep returns the step for a request that names a race or a schedule which cannot be simulated; nil: it can.
-func (s *session) singleRealTimeStep() []step {
-	if s.Schedule != "" && s.RealTime != "" {
-		return []step{{Finding{Step: s.Schedule}, func(f Finding) Finding {
-			return f.with(verdict.Report{Verdict: verdict.NotJudged, Reason: s.RealTime + ", so its schedules cannot be simulated"})
-		}}}
-	}
-	race, err := simulations.FindScenario(s.Race, simulations.Scenarios())
-	if s.Race == "" || err != nil || !s.needsRealTime(race) {
-		return nil
-	}
-	return slices.DeleteFunc(s.realTimeSteps(), func(step step) bool { return step.Race != s.Race })
+// awaitRenewal returns which command the program sends by itself during a lease; "": none.
+func (s *session) awaitRenewal(lease time.Duration) (reason string) {
+	const late = time.Second // on a busy machine
+	return s.program.AwaitCommandBetweenCalls(min(max(lease, leaseOfTest)+late, 30*time.Second))
 }
+
+// needsRealTime reports whether the simulation cannot run a race with the lock of a program.
+func (s *session) needsRealTime(race races.Race) bool {
+	switch {
+	case s.Program == "" || race.OneProcess || race.OwnServers && s.RealTime == "":
+		return false
+	case s.RealTime != "" || race.Further() && s.traits.Renews != nil:
+		return true
+	}
+	waits := slices.Contains(s.results.Methods, "Lock")
+	return waits && race.Waits || s.traits.Notifies && (race.About == judge.Exclusion || race.About == judge.Told || race.Renews)
+}
+
+const runsInRealTime = "the race runs in real time"
 
 // notSimulated is in the place of the simulated race.
-func notSimulated(race world.Scenario) step {
+func notSimulated(race races.Race) step {
 	return step{Finding{Step: race.Name, Race: race.Name}, func(f Finding) Finding {
-		if f.Verdict, f.Reason = verdict.NotOffered, "the race runs in real time"; race.OwnServers {
+		if f.Verdict, f.Reason = verdict.NotOffered, runsInRealTime; race.OwnServers {
 			f.Reason = "the race needs servers of its own, and the lock is judged on one in real time"
 		}
 		return f
@@ -91,9 +98,9 @@ func (s *session) realTimeSteps() (steps []step) {
 	if all {
 		server, _ = realredis.FromEnvironment() // the caller has checked it
 	}
-	_, waits := s.realTime.Sample().(locks.Waiter)
-	for _, race := range simulations.Scenarios() {
-		if race.OwnServers || race.Waits && !waits || !all && !s.needsRealTime(race) {
+	for _, race := range races.All() {
+		lacksMethod := race.Waits && !slices.Contains(s.results.Methods, "Lock") || race.Renews && !s.traits.Notifies
+		if race.OwnServers || race.OneProcess || lacksMethod || race.Watchdog && s.traits.Renews == nil || !all && !s.needsRealTime(race) {
 			continue
 		}
 		if len(steps) == 0 && s.unfit == "" {
@@ -139,7 +146,7 @@ func (s *session) whyRealTime() string {
 	return "a program waits or reports a loss in real time"
 }
 
-func notJudged(race world.Scenario, reason string) step {
+func notJudged(race races.Race, reason string) step {
 	return step{Finding{Step: race.Name + InRealTime, Race: race.Name, OnServer: true}, func(f Finding) Finding {
 		return f.with(verdict.Report{Verdict: verdict.NotJudged, Reason: reason})
 	}}

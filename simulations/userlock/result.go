@@ -20,12 +20,17 @@ type Judged struct {
 	Methods  []string          // that the lock offers: "TryLock"; nil for an exercise
 	Key      string            // of the lock with the name "order"; "" for an exercise
 	RealTime string            // why the lock of a program is judged only in real time; "": it is simulated
-	Promises []judge.Invariant // that the lock of a program makes; nil for a lock in Go
+	Promises []judge.Invariant // that count: those that the lock makes, or those that the request names
+	Renews   []string          // the methods after which the lock sends commands by itself, as a watchdog does
+	Ignored  []string          // the exported methods of the lock that the judge does not call
 	Findings []Finding         // in order; the last one may have ended the process
 	Crash    string            // how the lock ended the process
 	Reason   string            // why the lock cannot be judged
 	Advice   string            // the likely mistake in an exercise
 	Printed  string            // by the lock; of an exercise, only in the last run
+
+	// OnlyCrashes: only the first half of the promise no-orphan counts.
+	OnlyCrashes bool
 
 	// Incomplete: the judge has skipped the remaining steps, because the lock ended the process too often.
 	Incomplete bool
@@ -48,12 +53,12 @@ func (j Judged) Last() (last Finding) {
 }
 
 // processEnded records how the lock has ended the process in the last step. It returns whether it makes sense
-// to continue with the next step: after a race, it does not.
+// to continue with the next step: after a simulated race, it does not.
 func (j *Judged) processEnded(reason, crash string) (canContinue bool) {
 	last := j.Last()
 	if last.RuleName == "" {
-		j.Reason, j.Crash = reason, cmp.Or(j.Crash, crash)
-		return reason == "" && last.Bounds != nil
+		j.Reason, j.Crash = cmp.Or(j.Reason, reason), cmp.Or(j.Crash, crash)
+		return reason == "" && last.Bounds != nil || last.OnServer // a program may exit when it loses its lock
 	}
 	last.Verdict, last.Message = verdict.Broken, crash // the lock breaks the rule by ending the process
 	if reason != "" {
@@ -91,6 +96,7 @@ type Finding struct {
 	Run       *verdict.Report // the run that decides; nil: there is none
 
 	Transcript string // of a broken rule: see contract.Failure
+	Admitted   bool   // likewise
 
 	// Story is Run as a timeline, or Message.
 	Story string `json:"-"`

@@ -14,6 +14,7 @@ import (
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -78,16 +79,23 @@ func (s *session) singleStep(all []explorer.Bounds) step {
 
 func (s *session) raceStep(name string) step {
 	return step{Finding{Step: name, Race: name}, func(f Finding) Finding {
-		scenario, err := simulations.FindScenario(name, simulations.Scenarios())
+		race, err := races.Find(name)
 		if err != nil {
 			s.t.Fatal(err)
 		}
-		if s.races == nil {
-			s.races = simulations.NewRunner(s.subject)
+		if race.OneProcess && s.Program != "" {
+			return f.with(verdict.Report{Verdict: verdict.NotOffered, Reason: "a program has one lock object in each process"})
 		}
-		report := s.races.Play(s.t, scenario, judge.OwnerOnly) // a waiter must not delete the holder's key
-		return f.with(report)
+		return f.with(s.simulation().Play(s.t, race.For(s.traits), judge.OwnerOnly)) // a waiter must not delete the holder's key
 	}}
+}
+
+// simulation returns what runs the simulated races. The subject must not change afterwards.
+func (s *session) simulation() *simulations.Runner {
+	if s.runner == nil {
+		s.runner = simulations.NewRunner(s.subject)
+	}
+	return s.runner
 }
 
 // with returns the finding with the result of a run or of an exploration.
@@ -145,6 +153,7 @@ func (s *session) checkRule(rule contract.Rule, f Finding) Finding {
 	passes := s.t.Run(rule.Name, func(t *testing.T) {
 		applies = rule.Check(t, s.subject, s.errs, inBubble, func(failure contract.Failure) {
 			f.Message, f.Asked, f.Transcript = failure.String()+"\n", failure.Source, failure.Transcript
+			f.Admitted = failure.Admitted
 		})
 	})
 	switch {

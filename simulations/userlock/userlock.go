@@ -1,8 +1,8 @@
 // Package userlock judges a lock in any folder. The lock runs in a child process, because it may panic,
 // exit or never return. Start with Lock.Run in this file. In the parent, program.go builds and starts the
 // child, result.go has what it returns, and crash.go explains how it ended if the lock ended it. In the
-// child, child.go receives the request, and steps.go, all_steps.go and find_key.go judge the lock. handler.go
-// judges an exercise of the ticket shop instead.
+// child, child.go receives the request, examine.go looks at the lock, and steps.go and all_steps.go judge it.
+// handler.go judges an exercise of the ticket shop instead. conclusion.go draws the conclusion from the result.
 package userlock
 
 import (
@@ -101,13 +101,13 @@ func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Jud
 			all, request.RealTime, request.Remaining = Judged{}, reason, 0
 			continue
 		}
-		all.Methods, all.Key, all.RealTime, all.Promises = next.Methods, next.Key, next.RealTime, next.Promises
-		all.Findings = append(all.Findings, next.Findings...)
-		all.Printed += next.Printed
-		if remaining == 0 {
+		reason, crash := next.Reason, next.Crash
+		next.Findings, next.Printed = append(all.Findings, next.Findings...), all.Printed+next.Printed
+		next.Reason, next.Crash = all.Reason, all.Crash
+		if all = next; remaining == 0 {
 			return all, nil
 		}
-		canContinue := all.processEnded(next.Reason, next.Crash)
+		canContinue := all.processEnded(reason, crash)
 		request.Remaining = remaining - 1
 		if request.Remaining == 0 || l.Checklist != nil { // a checklist ends at the first step that does not hold
 			return all, nil

@@ -10,6 +10,10 @@ var _ = translate.Add(translate.Table{
 	string(Stopped):   "已停止",
 	string(NotJudged): "无法判定",
 
+	"the fault of the race was never injected":                                     "场景里的故障没有注入成功",
+	"the lease is much longer than the TTL, so the race does not wait for its end": "租约比 TTL 长得多，场景没有等它过期",
+	"a process does not hold the lock when the race needs that":                    "场景需要某个进程持有锁，而它没有持有",
+
 	"Not for this lock: %s.":                                                  "不适用于这把锁：$1。",
 	"Not judged: %s.":                                                         "无法判定：$1。",
 	"the lock has no Lock(ctx, ttl)":                                          "这把锁没有 Lock(ctx, ttl) 方法",

@@ -14,7 +14,7 @@ func RunRace(s world.Scenario, inWorld func(run func(w *world.World))) Report {
 		inWorld(func(w *world.World) {
 			offered := false
 			if offered, struck = w.RunScenario(s, nth); offered {
-				report = Of(w)
+				report = ofScenario(w)
 			} else {
 				report.Verdict = NotOffered
 				switch {
@@ -34,6 +34,18 @@ func RunRace(s world.Scenario, inWorld func(run func(w *world.World))) Report {
 		var next Report
 		if next, struck = run(nth); struck { // the call has an nth command
 			report = next
+		}
+	}
+	return report
+}
+
+// ofScenario is Of for a race, which holds only if it has tested the lock.
+func ofScenario(w *world.World) Report {
+	report := Of(w)
+	if reason, skipped := w.Untested(); reason != "" && report.Verdict == Holds {
+		report.Verdict, report.Reason = NotJudged, reason
+		if skipped {
+			report.Verdict = NotOffered
 		}
 	}
 	return report

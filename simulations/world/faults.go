@@ -23,19 +23,35 @@ const (
 // PauseSomewhere pauses the whole process at one command of its next call, as a garbage collection does.
 // Like CrashSomewhere, LoseReplySomewhere and ResendSomewhere, it makes Play run the scenario again for
 // every command of the call. The first run that breaks the promise counts.
-func (a *Actor) PauseSomewhere() { a.process.PlanFault(Pause) }
+func (a *Actor) PauseSomewhere() { a.planFault(Pause) }
 
 // CrashSomewhere crashes the process after one of the commands of its next call.
-func (a *Actor) CrashSomewhere() { a.process.PlanFault(CrashAfter) }
+func (a *Actor) CrashSomewhere() { a.planFault(CrashAfter) }
 
 // LoseReplySomewhere loses the reply to one of the commands of the next call.
-func (a *Actor) LoseReplySomewhere() { a.process.PlanFault(LoseReply) }
+func (a *Actor) LoseReplySomewhere() { a.planFault(LoseReply) }
 
 // ResendSomewhere breaks the connection before the reply to one of the commands of the next call, and the
 // client sends that command again. go-redis does so by default (unless MaxRetries is -1), and the lock
 // receives only the second reply. After WATCH nothing is sent again, because a transaction cannot change
 // its connection.
-func (a *Actor) ResendSomewhere() { a.process.PlanFault(Resend) }
+func (a *Actor) ResendSomewhere() { a.planFault(Resend) }
+
+func (a *Actor) planFault(fault Fault) {
+	a.world.faultPlanned = true
+	a.process.PlanFault(fault)
+}
+
+// PauseInRenewal lets the holder work for up to one lease, and pauses it before one of the commands that it sends
+// meanwhile. Play runs the scenario again for each different command. It reports whether the process is paused.
+func (a *Actor) PauseInRenewal() bool {
+	a.world.faultPlanned = true
+	defer a.process.PauseAtDistinctCommand()()
+	for i := 0; i < 20 && !a.process.Paused(); i++ {
+		a.world.Advance(TTL / 20)
+	}
+	return a.process.Paused()
+}
 
 // Disconnected reports whether the process has a client of its own, in another language, which did not send a command
 // again after ResendSomewhere.

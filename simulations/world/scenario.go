@@ -1,9 +1,9 @@
 package world
 
 import (
-	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
@@ -18,6 +18,7 @@ type Scenario struct {
 	Renews     bool            // only for locks that renew the lease, and report its loss
 	Nodes      int             // only for locks on at least so many servers
 	OwnServers bool            // it stops or changes the servers, so no one else may use them
+	OneProcess bool            // A and B are goroutines of one process, and share the variables of the lock's package
 	Story      func(w *World)
 }
 
@@ -33,11 +34,32 @@ func (w *World) RunScenario(s Scenario, nth int) (offered, struck bool) {
 	if s.Waits && !waits || s.Renews && !renews || s.Nodes > len(w.Redis) {
 		return false, false
 	}
+	if s.OneProcess {
+		sim.Pair(w.A.process, w.B.process)
+	}
 	w.runtime.FaultStep = nth
 	s.play(w)
 	w.judge.End()
+	if w.faultPlanned && !w.runtime.FaultInjected && nth == 1 && w.untested == "" {
+		w.untested = "the fault of the race was never injected"
+	}
 	return true, w.runtime.FaultInjected
 }
+
+// Skip ends the scenario, because it does not apply to the lock.
+func (w *World) Skip(reason string) {
+	w.skipped = true
+	w.abandon(reason)
+}
+
+// abandon ends the scenario before it has tested the lock.
+func (w *World) abandon(reason string) {
+	w.untested = reason
+	panic(endOfScenario{})
+}
+
+// Untested says why the scenario has not tested the lock; "": it has. skipped: it does not apply to the lock.
+func (w *World) Untested() (reason string, skipped bool) { return w.untested, w.skipped }
 
 // Advance lets d pass. Whatever becomes due meanwhile happens in order.
 func (w *World) Advance(d time.Duration) { w.runtime.RunClock(w.clock.Scaled(d)) }
@@ -45,40 +67,26 @@ func (w *World) Advance(d time.Duration) { w.runtime.RunClock(w.clock.Scaled(d))
 // AwaitHandoff lets as much time pass as a free lock may take to reach a waiter.
 func (w *World) AwaitHandoff() { w.runtime.RunClock(judge.Promptly) }
 
-// LetLeaseEnd lets time pass until the lock is free, and one second more.
+// longestLease is how long LetLeaseEnd waits for one lease. In real time, a wrong unit would take a quarter of an hour.
+const longestLease = 4 * TTL
+
+// LetLeaseEnd lets time pass until the lock is free, and one second more. A key without a TTL remains.
 func (w *World) LetLeaseEnd() {
 	w.judge.Observe(nil)
-	for range 10 {
-		if w.judge.Owner() == nil {
-			break
+	for i := 0; i < 10 && w.judge.Owner() != nil && w.judge.NextEnd() > 0; i++ {
+		left := w.judge.NextEnd() - w.now()
+		if left > w.clock.Scaled(longestLease) {
+			w.abandon("the lease is much longer than the TTL, so the race does not wait for its end")
 		}
-		w.runtime.RunClock(w.judge.NextEnd() - w.now())
+		w.runtime.RunClock(left)
 	}
 	w.Advance(time.Second)
 }
 
-// MustOwn ends the scenario unless one of these processes owns the lock now. It returns the owner. If the lock is at
-// fault, a promise is broken; otherwise the scenario does not concern this lock any further.
-func (w *World) MustOwn(actors ...*Actor) *Actor {
-	var holders []*judge.Holder
-	for _, a := range actors {
-		holders = append(holders, &a.holder)
-	}
-	owner := w.judge.MustOwn(holders...)
-	if owner == nil {
-		panic(endOfScenario{})
-	}
-	return actors[slices.Index(holders, owner)]
-}
-
-// MustKeep breaks a promise if the process does not hold its lock any more. All faults so far must be such that a lock
-// can compensate for them.
-func (w *World) MustKeep(a *Actor) { w.judge.MustKeep(&a.holder) }
-
-// endOfScenario is the panic with which MustOwn leaves Scenario.Story.
+// endOfScenario is the panic that ends Scenario.Story early.
 type endOfScenario struct{}
 
-// play runs the story up to its end, or to a MustOwn that ends it.
+// play runs the story up to its end, or to a call that ends it.
 func (s Scenario) play(w *World) {
 	defer func() {
 		if reason := recover(); reason != nil && reason != (endOfScenario{}) {

@@ -33,6 +33,10 @@ type World struct {
 	start    time.Time
 	actors   []*Actor
 
+	faultPlanned bool   // the scenario wants a fault at one command
+	untested     string // see Untested
+	skipped      bool
+
 	interrupted bool                 // see Interrupted
 	prober      *prober              // nil: the key of the lock shows its owner
 	tokens      map[string]sentToken // by value

@@ -37,9 +37,10 @@ func (p *Process) PlanFault(fault Fault) { p.call.fault = fault }
 // again after the fault Resend.
 func (p *Process) Disconnected() bool { return p.disconnectedFrom != "" }
 
-// faultAt returns the fault to inject at the nth step of the current call, from 1.
+// faultAt returns the fault to inject at the nth step of the current call, from 1. If a step cannot have the fault,
+// because Redis does not know its script, the next step has it.
 func (p *Process) faultAt(nth int) Fault {
-	if nth != p.rt.FaultStep {
+	if nth < p.rt.FaultStep {
 		return NoFault
 	}
 	return p.call.fault
@@ -104,7 +105,7 @@ func (p *Process) mayResume(s *Step) bool {
 		return true // its goroutine ends, or the server has the command
 	}
 	due := s.Point == p.pauseBefore || p.pauseBefore == "del" && strings.HasPrefix(s.Point, "eval")
-	if !p.paused && (due || s.Schedulable && p.takeFault(p.faultAt(p.call.steps+1), Pause)) {
+	if !p.paused && (due || p.isDistinctCommand(s) || s.Schedulable && p.takeFault(p.faultAt(p.call.steps+1), Pause)) {
 		p.pauseBefore, p.paused = "", true
 		p.Record(trace.Event{Kind: trace.Stopped, Command: p.rt.TraceCommandHead(s.Point, s.FirstArg)})
 	}

@@ -38,6 +38,7 @@ func (p *Process) hook(server *server) clienthook.Hook {
 		if !p.ready.Load() {
 			return send(ctx, cmds)
 		}
+		p := p.sender()
 		r := &roundTrip{token: p.NewRunToken(), process: p, server: server, cmds: cmds, cmd: cmds[0], send: send}
 		if r.isTransaction() {
 			r.cmd = cmds[len(cmds)-1]

@@ -38,6 +38,9 @@ type Process struct {
 	watches          []watch      // since then, without those whose keys have been written
 	disconnectedFrom string       // the arguments of the last command, if the connection broke before its reply
 
+	distinct map[string]bool // see PauseAtDistinctCommand; nil: no such pause is planned
+	pair     *pair           // see Pair; nil: it has none
+
 	history           []observation
 	messagesRead      []int  // how many of each server's are in history
 	subscriptionsRead []int  // how many of each server's are in the trace

@@ -1,0 +1,24 @@
+package races
+
+import (
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// Unlock must stop the watchdog. Otherwise, it runs for ever, and may even create the key again.
+var afterUnlock = Race{
+	Scenario: world.Scenario{
+		Name:  "after-unlock",
+		What:  "the key is watched after Unlock",
+		About: judge.NoOrphan,
+	},
+	Solution: "5",
+	Watchdog: true,
+	story: func(r run) {
+		a := r.A
+		r.acquire(a)
+		r.Advance(ttl / 2)
+		r.unlock(a)
+		r.MustRest(a)
+	},
+}

@@ -1,0 +1,20 @@
+package races
+
+import (
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// A watchdog must keep the lock for as long as the holder works, and not only for its first renewals.
+var longWork = Race{
+	Scenario: world.Scenario{
+		Name:  "long-work",
+		What:  "the holder works, and another keeps trying",
+		About: judge.Exclusion,
+	},
+	Solution: "5",
+	story: func(r run) {
+		r.acquire(r.A)
+		r.work(r.A, r.B, ttl, LongWork(r.RealTime))
+	},
+}

@@ -1,0 +1,24 @@
+package races
+
+import (
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// Each renewal must set the same TTL as the acquisition. Without a TTL, or with a wrong unit, a crash blocks the lock.
+var renewalCrash = Race{
+	Scenario: world.Scenario{
+		Name:  "renewal-crash",
+		What:  "the holder crashes after some renewals",
+		About: judge.NoOrphan,
+	},
+	Solution: "5",
+	Watchdog: true,
+	story: func(r run) {
+		a := r.A
+		r.acquire(a)
+		r.Advance(ttl + ttl/2)
+		a.Kill()
+		r.MustExpire(a)
+	},
+}

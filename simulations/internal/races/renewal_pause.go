@@ -1,0 +1,32 @@
+package races
+
+import (
+	"time"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// The holder is paused before a command of a renewal, and another process acquires the lock. The renewal must then leave
+// the key alone, so Redis has to compare the owner and renew in one step.
+var renewalPause = Race{
+	Scenario: world.Scenario{
+		Name:  "renewal-pause",
+		What:  "the holder is paused inside a renewal",
+		About: judge.OwnerOnly,
+	},
+	Solution: "5",
+	Watchdog: true,
+	story: func(r run) {
+		a, b := r.A, r.B
+		r.acquire(a)
+		if !a.PauseInRenewal() {
+			return
+		}
+		r.LetLeaseEnd()
+		b.TryLock(ttl)
+		r.Advance(time.Second)
+		a.Resume()
+		r.Advance(ttl / 2)
+	},
+}

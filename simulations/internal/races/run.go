@@ -1,0 +1,77 @@
+package races
+
+import (
+	"slices"
+	"time"
+
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/world"
+)
+
+// run is one run of a further race.
+type run struct {
+	*world.World
+	Traits
+}
+
+// LongWork returns how many leases long work takes.
+func LongWork(realTime bool) int {
+	if realTime {
+		return 8
+	}
+	return 100
+}
+
+// attempt tries to acquire the free lock, with the method after which the lock renews its lease. It returns false if the
+// lock reports an error. A refusal breaks the promise sound.
+func (r run) attempt(a *world.Actor, lease time.Duration) (acquired bool) {
+	if r.finish(a); a.Inside() { // an earlier attempt was slow
+		return true
+	}
+	before := len(r.Trace())
+	if slices.Equal(r.Renews, []string{"Lock"}) {
+		a.Lock(lease, ttl)
+	} else {
+		a.TryLock(lease)
+	}
+	r.finish(a)
+	since := r.Trace()[min(before, len(r.Trace())):]
+	if acquired = since.Has(trace.Entered); !acquired && !since.Has(trace.Failed) && !a.InCall() && r.Owner() == "" {
+		r.Unsound("a process is refused without an error, although the lock is free")
+	}
+	return acquired
+}
+
+// acquire is attempt, but ends the race unless the process owns the lock then.
+func (r run) acquire(a *world.Actor) {
+	r.attempt(a, ttl)
+	r.MustOwn(a)
+}
+
+// unlock calls Unlock, and lets it return.
+func (r run) unlock(a *world.Actor) {
+	a.Unlock()
+	r.finish(a)
+}
+
+// finish lets some time pass if a call has not returned: a lock may sleep, and a program may be slow.
+func (r run) finish(a *world.Actor) {
+	for i := 0; i < 50 && a.InCall(); i++ {
+		r.Advance(ttl / 100)
+	}
+}
+
+// work lets the holder work for so many leases, or until it is told of a loss. If its lock neither renews the lease nor
+// reports a loss, it works for half a lease. The rival tries once in each lease, and whenever the lock is free.
+func (r run) work(holder, rival *world.Actor, lease time.Duration, leases int) {
+	tenths := 10 * leases
+	if r.Renews == nil && !r.Notifies {
+		tenths = 5
+	}
+	for i := 0; i < tenths && holder.Inside() && r.Broken() == nil; i++ {
+		r.Advance(lease / 10)
+		if rival != nil && holder.Inside() && !rival.InCall() && (i%10 == 4 || r.Owner() == "") {
+			rival.TryLock(lease)
+		}
+	}
+}

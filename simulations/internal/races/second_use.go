@@ -1,0 +1,30 @@
+package races
+
+import (
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// What the first use has closed or stopped, such as the channel of a watchdog, must work again in the second use. A lock
+// object may also refuse a second use with an error.
+var secondUse = Race{
+	Scenario: world.Scenario{
+		Name:  "second-use",
+		What:  "the same lock object is used again",
+		About: judge.Exclusion,
+	},
+	Solution: "5",
+	story: func(r run) {
+		a, b := r.A, r.B
+		r.acquire(a)
+		r.unlock(a)
+		if !r.attempt(a, ttl) {
+			r.Skip("the lock refuses a second use with an error")
+		}
+		r.work(a, b, ttl, 2)
+		if a.Inside() {
+			r.unlock(a)
+			r.acquire(b)
+		}
+	},
+}

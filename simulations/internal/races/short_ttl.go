@@ -1,0 +1,32 @@
+package races
+
+import (
+	"time"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// A lock that converts its TTL to whole seconds gets 0: then its key is deleted at once, or never expires. A lock may also
+// refuse such a TTL with an error.
+var shortTTL = Race{
+	Scenario: world.Scenario{
+		Name:  "short-ttl",
+		What:  "the TTL is less than a second",
+		About: judge.Exclusion,
+	},
+	Solution: "1",
+	lease:    ttl,
+	story: func(r run) {
+		a, b, short := r.A, r.B, 400*time.Millisecond
+		if r.RealTime {
+			short *= 2 // for a busy machine
+		}
+		if !r.attempt(a, short) {
+			r.Skip("the lock refuses a TTL below one second with an error")
+		}
+		r.work(a, b, short, 3)
+		a.Kill()
+		r.MustExpire(a)
+	},
+}

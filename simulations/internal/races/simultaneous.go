@@ -1,0 +1,26 @@
+package races
+
+import (
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// B makes its whole attempt between two commands of A's. If a lock first looks for the key and then sets it, both find the
+// lock free.
+var simultaneous = Race{
+	Scenario: world.Scenario{
+		Name:  "simultaneous",
+		What:  "two processes try at the same time",
+		About: judge.Exclusion,
+	},
+	Solution: "1",
+	story: func(r run) {
+		a, b := r.A, r.B
+		a.PauseSomewhere()
+		a.TryLock(ttl)
+		b.TryLock(ttl)
+		r.finish(b)
+		a.Resume()
+		r.finish(a)
+	},
+}

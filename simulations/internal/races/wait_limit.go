@@ -1,0 +1,36 @@
+package races
+
+import (
+	"time"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/world"
+)
+
+// A wait that reaches its time limit must fail, and nothing that it has started may acquire the lock later.
+var waitLimit = Race{
+	Scenario: world.Scenario{
+		Name:  "wait-limit",
+		What:  "a wait reaches its time limit",
+		About: judge.BoundedWait,
+		Waits: true,
+	},
+	Solution: "4",
+	lease:    ttl,
+	story: func(r run) {
+		a, b, c := r.A, r.B, r.C
+		r.acquire(a)
+		b.Lock(ttl, time.Second)
+		for i := 0; i < 60 && b.InCall(); i++ { // long enough to tell a late return from none
+			r.Advance(time.Second / 5)
+		}
+		if b.InCall() || b.Inside() {
+			return
+		}
+		r.unlock(a)
+		r.AwaitHandoff()
+		if c.TryLock(ttl); r.Owner() != "" {
+			r.MustOwn(c)
+		}
+	},
+}

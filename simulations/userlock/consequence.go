@@ -1,0 +1,126 @@
+package userlock
+
+import (
+	"slices"
+	"time"
+
+	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/world"
+)
+
+// Consequence is what a violation means for a program that uses the lock.
+type Consequence string
+
+const (
+	TwoHolders Consequence = "two holders" // two processes can work, or write, at the same time
+	Failure    Consequence = "fails"       // the lock panics, or does not work
+	Blocked    Consequence = "blocked"     // the lock, or a waiter, stays blocked for longer than a TTL
+	Delay      Consequence = "delay"       // of one TTL at most
+)
+
+// bySeverity has the worst consequence first.
+var bySeverity = []Consequence{TwoHolders, Failure, Blocked, Delay}
+
+// Consequence classifies a finding whose verdict is Broken.
+func (f Finding) Consequence() Consequence {
+	last := f.conflict()
+	switch f.Invariant {
+	case judge.Sound:
+		return Failure
+	case judge.Honest:
+		return Delay
+	case judge.Told:
+		if last.Conflict.Kind == trace.FalseLoss {
+			return Delay
+		}
+	case judge.BoundedWait:
+		if last.Conflict.Kind == trace.StillWaiting || f.Race == races.NoWakeUp.Name {
+			return Blocked
+		}
+		return Delay
+	case judge.NoOrphan:
+		expires := last.Owner == "" || last.Ends > 0 && last.Ends-last.At <= world.TTL+time.Second
+		if kind := last.Conflict.Kind; expires && (kind == trace.OwnKey || kind == trace.NotReleased) {
+			return Delay
+		} else if kind == trace.SendsAfterEnd {
+			return Failure
+		}
+		return Blocked
+	}
+	return TwoHolders
+}
+
+// conflict returns the event that breaks the promise; a zero event if there is none.
+func (f Finding) conflict() trace.Event {
+	if f.Run != nil {
+		if i := slices.IndexFunc(f.Run.Trace, func(e trace.Event) bool { return e.Conflict.Kind != "" }); i >= 0 {
+			return f.Run.Trace[i]
+		}
+	}
+	return trace.Event{}
+}
+
+// compareSeverity orders violations by their consequence, the worst first, and then by the stage of their promise.
+func compareSeverity(a, b Finding) int {
+	if order := slices.Index(bySeverity, a.Consequence()) - slices.Index(bySeverity, b.Consequence()); order != 0 {
+		return order
+	}
+	return slices.Index(judge.Invariants(), a.Invariant) - slices.Index(judge.Invariants(), b.Invariant)
+}
+
+// Solution returns the first lock that prevents a violation: the number of a stage, or "fenced"; "" if no lock is about
+// it. The races in which the lock breaks in the same way show which stage it lacks.
+func (c Conclusion) Solution(violation Finding) (solution string) {
+	event := violation.conflict()
+	byWatchdog := event.Kind == trace.Carried && event.DoingOf(event.Actor) == trace.Working
+	if c.Renews != nil && (byWatchdog || event.Conflict.Kind == trace.SendsAfterEnd) {
+		return "5"
+	}
+	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
+		race, _ := races.Find(f.Race)
+		same := c.isViolation(f) && f.Invariant == violation.Invariant && f.conflict().Conflict.Kind == event.Conflict.Kind
+		if same && race.About == f.Invariant && event.Conflict.Kind != trace.NeverAcquired && (solution == "" || race.Solution < solution) {
+			solution = race.Solution
+		}
+	}
+	switch {
+	case solution != "":
+		return solution
+	case event.Conflict.Kind == trace.NeverAcquired && waitsIn(violation):
+		return "4"
+	case violation.Invariant == judge.NoOrphan && violation.Consequence() == Blocked:
+		return c.solutionOfBlocking()
+	}
+	if solution, found := solutionByConflict[event.Conflict.Kind]; found {
+		return solution
+	}
+	return solutionByPromise[violation.Invariant]
+}
+
+// waitsIn reports whether a race is about waiting.
+func waitsIn(f Finding) bool {
+	race, _ := races.Find(f.Race)
+	return race.Waits
+}
+
+// solutionOfBlocking blames the watchdog for a key that lasts too long, unless the acquisition is already wrong.
+func (c Conclusion) solutionOfBlocking() string {
+	byCrash := func(f Finding) bool { return f.Race == "crash-before-expire" && c.isViolation(f) }
+	if c.Renews == nil || slices.ContainsFunc(slices.Concat(c.Races, c.ServerRaces), byCrash) {
+		return "1"
+	}
+	return "5"
+}
+
+// These are for violations that no race is about.
+var (
+	solutionByConflict = map[trace.ConflictKind]string{
+		trace.KeyOverwritten: "1", trace.LeaseChanged: "1", trace.ShortLease: "1", trace.NeverAcquired: "1",
+	}
+	solutionByPromise = map[judge.Invariant]string{
+		judge.OwnerOnly: "3", judge.NoOrphan: "4", judge.BoundedWait: "4", judge.Honest: "4",
+		judge.Exclusion: "5", judge.Told: "5", judge.Fenced: "fenced",
+	}
+)

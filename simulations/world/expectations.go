@@ -1,0 +1,64 @@
+package world
+
+import (
+	"slices"
+	"time"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+)
+
+// What a scenario can expect of a lock.
+
+// MustOwn ends the scenario unless one of these processes owns the lock now. It returns the owner. If the lock is at
+// fault, a promise is broken. Otherwise, a lock may decline after a fault; before one, the scenario has tested nothing.
+func (w *World) MustOwn(actors ...*Actor) *Actor {
+	var holders []*judge.Holder
+	for _, a := range actors {
+		holders = append(holders, &a.holder)
+	}
+	for i := 0; i < 5 && w.judge.Owner() == nil && slices.ContainsFunc(actors, (*Actor).isSlow); i++ {
+		w.Advance(time.Second)
+	}
+	if owner := w.judge.MustOwn(holders...); owner != nil {
+		return actors[slices.Index(holders, owner)]
+	}
+	other, run := w.judge.Owner(), w.Trace()
+	if !run.HasFault() && !run.Has(trace.Stopped) && (other == nil || !other.Far) {
+		w.abandon("a process does not hold the lock when the race needs that")
+	}
+	panic(endOfScenario{})
+}
+
+// isSlow reports whether a call that does not wait for the lock has not returned: the lock sleeps, or the machine is busy.
+func (a *Actor) isSlow() bool {
+	return a.InCall() && !a.holder.Waits && !a.holder.Stopped && !a.holder.Dead && !a.holder.Far
+}
+
+// MustKeep breaks a promise if the process does not hold its lock any more. All faults so far must be such that a lock
+// can compensate for them.
+func (w *World) MustKeep(a *Actor) { w.judge.MustKeep(&a.holder) }
+
+// MustExpire breaks a promise if the lock of a process that has crashed lasts much longer than TTL. It reads the end of
+// the lease, so no time passes.
+func (w *World) MustExpire(a *Actor) { w.judge.MustExpire(&a.holder, w.clock.Scaled(TTL+time.Second)) }
+
+// MustRest watches a process for two leases after its Unlock, while no other process acts. It breaks a promise if the key
+// comes back, or if the process still sends commands during the second lease.
+func (w *World) MustRest(a *Actor) {
+	for range 10 {
+		if w.Advance(TTL / 10); w.judge.Owner() != nil {
+			w.Advance(TTL + 2*time.Second) // to see whether the key stays
+			w.judge.CameBack(&a.holder)
+			return
+		}
+	}
+	w.Advance(time.Second)
+	sent := w.Trace().Commands()
+	if w.Advance(TTL); w.Trace().Commands() > sent {
+		w.judge.StillSends(&a.holder)
+	}
+}
+
+// ExcuseWakeUp allows the waiter to miss a wake-up, and to notice a free lock only one lease later.
+func (w *World) ExcuseWakeUp(a *Actor) { w.judge.WakeUpLost(&a.holder) }
