@@ -172,6 +172,7 @@ func TestMakeNamesUnusedVariables(t *testing.T) {
 	for line, want := range map[string]string{
 		"play LEVEL=2": "LEVEL", "stage1 stage=2": "STAGE", "matrix RACE=gc-pause": "RACE", "progress LANG=zh": "LANG",
 		"play LOCK=x STAGE=2": "STAGE", "report ACTORS=3": "ACTORS", "judge PROGRAM=x MY_OPTION=1": "MY_OPTION",
+		"progress match=one": "match", "race name=gc-pause": "name", // variables.mk must not use such names itself
 	} {
 		output, messages, ok := typeMake(t, strings.Fields(line)...)
 		require.True(t, ok, line)
@@ -180,6 +181,18 @@ func TestMakeNamesUnusedVariables(t *testing.T) {
 		for text := range strings.Lines(messages) {
 			require.LessOrEqual(t, drawing.Width(text), 81, text)
 		}
+	}
+}
+
+// A project can call the lab from a Makefile whose own variables resemble those of the lab.
+func TestVariablesOfAnotherMakeAreIgnored(t *testing.T) {
+	outer := filepath.Join(t.TempDir(), "Makefile")
+	require.NoError(t, os.WriteFile(outer, []byte("all:\n\t@$(MAKE) -s --old-file=lab explore STAGE=3\n"), 0o600))
+	for _, variable := range some("STATE=prod", "stage=prod", "actor=bot") {
+		output, messages, ok := typeMake(t, "-f", outer, variable)
+		require.True(t, ok, messages)
+		require.Equal(t, "[explore][3][][][][]", output, variable)
+		require.Empty(t, messages, variable)
 	}
 }
 

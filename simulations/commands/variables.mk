@@ -1,28 +1,34 @@
 # Recognises the variables of the command line as people type them; spelling.go does the same for the lab's program.
 # Messages name variables, and never show a value: it could contain a password. This file must work with GNU make 3.81.
+# Its functions have a hyphen in their names, because a variable of the command line with the same name would replace them.
 
 # These count for every target.
 SETTINGS := LAB_LANG REDIS_URL NO_COLOR FAST_BUILD SLOW_FLAGS
 
-TYPED := $(sort $(foreach name,$(.VARIABLES),$(if $(filter command,$(origin $(name))),$(name))))
+# Another make passes its own variables on as if they were typed. Under it, only the exact names count.
+ifeq ($(MAKELEVEL),0)
+TYPED := $(sort $(foreach any-name,$(.VARIABLES),$(if $(filter command,$(origin $(any-name))),$(any-name))))
+else
+TYPED :=
+endif
 
-quote = '$(subst ','\'',$1)'
+shell-quote = '$(subst ','\'',$1)'
 
-# $(call match,same,TYPED NAMES,RIGHT NAMES) returns "typed:RIGHT" for each other spelling of a right name, and
-# $(call match,near,…) for each name with a typing mistake.
-match = $(if $(strip $2),$(shell awk -v match_by=$1 -f simulations/commands/nearest.awk $(call quote,$2) $3))
-typed = $(firstword $(subst :, ,$1))
-right = $(lastword $(subst :, ,$1))
+# $(call match-names,same,TYPED NAMES,RIGHT NAMES) returns "typed:RIGHT" for each other spelling of a right name, and
+# $(call match-names,near,…) for each name with a typing mistake.
+match-names = $(if $(strip $2),$(shell awk -v match_by=$1 -f simulations/commands/nearest.awk $(call shell-quote,$2) $3))
+typed-name = $(firstword $(subst :, ,$1))
+right-name = $(lastword $(subst :, ,$1))
 
-# $(call say,MESSAGE,TEXT,TEXT) prints the message of that name; refuse also ends make.
-say = $(shell printf '$($1)\n' $(if $2,$(call quote,$2)) $(if $3,$(call quote,$3)) >&2)
-refuse = $(call say,$1,$2,$3)$(error $(NOTHING_RUN))
+# $(call print-message,MESSAGE,TEXT,TEXT) prints the message of that name; refuse-with also ends make.
+print-message = $(shell printf '$($1)\n' $(if $2,$(call shell-quote,$2)) $(if $3,$(call shell-quote,$3)) >&2)
+refuse-with = $(call print-message,$1,$2,$3)$(error $(NOTHING_RUN))
 
-# $(call accept,NAMES) sets these variables from their other spellings: "fault=1" sets FAULTS.
-accept = $(foreach pair,$(call match,same,$(filter-out $1,$(TYPED)),$1),$(call rename,$(call typed,$(pair)),$(call right,$(pair))))
-rename = $(if $(filter $2,$(TYPED)),$(eval TWICE := $2))$(eval override $2 = $$($1))$(eval export $2)$(eval TYPED := $(filter-out $1,$(TYPED)) $2)
+# $(call accept-spellings,NAMES) sets these variables from their other spellings: "fault=1" sets FAULTS.
+accept-spellings = $(foreach pair,$(call match-names,same,$(filter-out $1,$(TYPED)),$1),$(call rename-variable,$(call typed-name,$(pair)),$(call right-name,$(pair))))
+rename-variable = $(if $(filter $2,$(TYPED)),$(eval TWICE := $2))$(eval override $2 = $$($1))$(eval export $2)$(eval TYPED := $(filter-out $1,$(TYPED)) $2)
 
-$(strip $(call accept,$(SETTINGS)))
+$(strip $(call accept-spellings,$(SETTINGS)))
 
 # The rest of the Makefile sees only "zh" and "en".
 ifneq ($(filter zh% zH% Zh% ZH%,$(LAB_LANG)),)
@@ -41,7 +47,7 @@ NOT_USED := Note: "make %s" does not use %s.
 USED := It uses these variables:\n  %s\n  LAB_LANG REDIS_URL NO_COLOR
 NOTHING_RUN := nothing was run
 NO_LANGUAGE := LAB_LANG can be zh, for Chinese, or en. The output is in English.
-$(if $(filter-out en% eN% En% EN%,$(LAB_LANG)),$(call say,NO_LANGUAGE))
+$(if $(filter-out en% eN% En% EN%,$(LAB_LANG)),$(call print-message,NO_LANGUAGE))
 override LAB_LANG := en
 endif
 export LAB_LANG
@@ -50,23 +56,22 @@ export LAB_LANG
 GOALS = $(or $(MAKECMDGOALS),help)
 ALL_GOALS = $(TARGETS) help lab check-% update-api
 
-# $(call reads,SUFFIX) returns the variables of the goals. With "-lock", it returns those for a lock of the user.
-reads = $(foreach target,$(TARGETS),$(if $(filter $(target),$(GOALS)),$(or $(READS_$(subst %,,$(target))$1),$(READS_$(subst %,,$(target))))))
-READ = $(strip $(call reads,$(if $(value LOCK)$(value PROGRAM)$(value JAVA_LOCK),-lock)))
+# $(call variables-of-goals,SUFFIX) returns the variables of the goals. With "-lock", it returns those for a lock of the user.
+variables-of-goals = $(foreach target,$(TARGETS),$(if $(filter $(target),$(GOALS)),$(or $(READS_$(subst %,,$(target))$1),$(READS_$(subst %,,$(target))))))
+READ = $(strip $(call variables-of-goals,$(if $(value LOCK)$(value PROGRAM)$(value JAVA_LOCK),-lock)))
 UNUSED = $(filter-out $(READ) $(SETTINGS) $(TOOL_VARIABLES) LAB LAB_PROGRAM PACKAGES MAKE%,$(TYPED))
-MISSPELLED = $(firstword $(call match,near,$(filter-out $(VARIABLES),$(UNUSED)),$(call reads,) $(call reads,-lock) $(SETTINGS)))
+MISSPELLED = $(firstword $(call match-names,near,$(filter-out $(VARIABLES),$(UNUSED)),$(call variables-of-goals,) $(call variables-of-goals,-lock) $(SETTINGS)))
 
 # In "make play 2", make would play stage 1 before it finds no target 2. Its own error would also show an address.
 NAMELESS = $(if $(READ),$(filter-out $(ALL_GOALS),$(wordlist 2,$(words $(GOALS)),$(GOALS))))$(findstring :,$(GOALS))$(findstring @,$(GOALS))
 
-# An unused variable is no error, because it may be meant for a program that the lab starts. Under another make, it may be
-# meant for that one.
+# An unused variable is no error, because it may be meant for a program that the lab starts.
 define CHECK_COMMAND_LINE
-$(call accept,$(VARIABLES))
-$(if $(NAMELESS),$(call refuse,NO_NAME))
-$(if $(TWICE),$(call refuse,TWO_VALUES,$(TWICE)))
-$(foreach pair,$(MISSPELLED),$(call refuse,NO_VARIABLE,$(call typed,$(pair)),$(call right,$(pair))))
-$(if $(and $(UNUSED),$(filter 0,$(MAKELEVEL)),$(filter $(ALL_GOALS),$(GOALS))),
-	$(call say,NOT_USED,$(GOALS),$(UNUSED))
-	$(if $(READ),$(call say,USED,$(READ))))
+$(call accept-spellings,$(VARIABLES))
+$(if $(NAMELESS),$(call refuse-with,NO_NAME))
+$(if $(TWICE),$(call refuse-with,TWO_VALUES,$(TWICE)))
+$(foreach pair,$(MISSPELLED),$(call refuse-with,NO_VARIABLE,$(call typed-name,$(pair)),$(call right-name,$(pair))))
+$(if $(and $(UNUSED),$(filter $(ALL_GOALS),$(GOALS))),
+	$(call print-message,NOT_USED,$(GOALS),$(UNUSED))
+	$(if $(READ),$(call print-message,USED,$(READ))))
 endef
