@@ -6,9 +6,12 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/redis/go-redis/v9"
 
@@ -107,10 +110,15 @@ func describeValue(arg any) string {
 	if text, ok := arg.([]byte); ok {
 		arg = string(text)
 	}
-	if arg == "" {
-		return `""`
+	return printable(fmt.Sprint(arg))
+}
+
+// printable quotes a text that a terminal cannot show in one line, such as a token of random bytes, and an empty one.
+func printable(text string) string {
+	if text == "" || !utf8.ValidString(text) || strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
+		return strconv.Quote(text)
 	}
-	return fmt.Sprint(arg)
+	return text
 }
 
 // describeReply calls Val, which every type of command has with a result of its own type.
@@ -121,7 +129,7 @@ func describeReply(cmd redis.Cmder, err error) string {
 	case err != nil:
 		return strings.Join(strings.Fields(err.Error()), " ")
 	case value.IsValid():
-		return fmt.Sprint(value.Call(nil)[0])
+		return printable(fmt.Sprint(value.Call(nil)[0]))
 	}
 	return "OK"
 }
