@@ -20,6 +20,16 @@ var beginners = []answer{
 		edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"), edit{"\t\"errors\"\n", ""},
 			edit{plainDelete, getCompareDel + "if err != nil {\nreturn err\n}\n"}),
 	}, {
+		exercise: 2, name: "a wrapped redis.Nil", breaks: "the contract", advice: "errors.Is(err, redis.Nil)",
+		edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"),
+			edit{plainDelete, getCompareDel + "if err != nil {\nreturn errors.Join(errors.New(\"unlock\"), err)\n}\n"}),
+	}, {
+		exercise: 3, name: "an index of 0 only in comments", breaks: "the contract",
+		edits: []edit{
+			{getCompareDel, "// There is no ARGV[0].\ndeleted, err := " + deleteIfOurs + "[]string{l.name}, l.token).Int64()\n"},
+			{"end return 0", "end return 0 -- nor KEYS[0]"},
+		},
+	}, {
 		exercise: 3, name: "the first argument at 0", breaks: "the contract", advice: "Lua counts from 1",
 		transcript: "A    EVAL KEYS[1] = lock:{name} ARGV[1] = <token1> -> 0\n",
 		edits: []edit{
