@@ -37,7 +37,25 @@ var stepByStep = []answer{
 	{exercise: 5, name: "step 1", breaks: "the rules of step 2", edits: firstStep},
 	{exercise: 5, name: "step 1 with a select", breaks: "the rules of step 2", edits: append(slices.Clone(firstStep), wakesAtStop)},
 	{exercise: 5, name: "steps 1 and 2", breaks: "the rules of step 3", edits: append(slices.Clone(firstStep), wakesAtStop, stopsAndWaits)},
+	{
+		exercise: 5, name: "a Duration as the new TTL", breaks: "the rules of step 1", advice: "nanoseconds",
+		edits: []edit{extendScript, {renewTodo, "hint 1"}, {stopTodo + "\treturn nil\n", "hint 2"}, {"token, ttl.Milliseconds()", "token, ttl"}},
+	},
 	{exercise: 5, name: "the third hint of 5", edits: []edit{extendScript, {renewTodo, "hint 1"}, {stopTodo + "\treturn nil\n", "hint 2"}}},
+}
+
+// The exercise does not ask for this rule, but readers copy the answer.
+func TestAnswerToExercise4ChecksItsInputBeforeItSubscribes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	e := Exercises()[3]
+	e.Spared = slices.DeleteFunc(e.Spared, func(rule string) bool { return rule == "wait: invalid arguments" })
+	files, err := e.Solution(root)
+	require.NoError(t, err)
+	judged, err := e.Run(t.Context(), root, Request{Files: files})
+	require.NoError(t, err)
+	require.True(t, judged.Done(), "%s %+v", judged.Crash, judged.Last())
 }
 
 // The exercise tries no faults, but make judge does.
