@@ -32,12 +32,13 @@ Conventions of this project: 15 kept.
 .*<- was B's
 .*Again: make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA
 .*
-The lock is not ready for use: a process can take away the lock of another.
+Do not use this lock: two processes can hold it, or write, at the same time.
+
 Stage 3 shows how to prevent this: make stage3
 
-BROKEN: owner-only.*
+BROKEN: owner-only \(two holders\)
 $`, text)
-	story := text[strings.Index(text, "    clock"):strings.Index(text, "  Again")]
+	story := text[strings.Index(text, "    clock"):strings.Index(text, "  Consequence")]
 	require.Contains(t, lab.run(nil, "replay-lock", "stage2_owner_token", "AAAtBA")+"\n", story, "a replay must print the same run")
 	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "nonsense"}, false), "no schedule")
 	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "AAAAAAAAAAA"}, false), "is not enabled")
@@ -104,9 +105,9 @@ func TestJudgeShowsVerdictsOfTheServerOnly(t *testing.T) {
 	text := judgeText(lock, judged.Conclude(lock), false, false)
 	require.Regexp(t, `(?m)^  misdelete .*not judged .*BROKEN$`, text)
 	require.Contains(t, text, "A deletes the lock of B\n")
-	require.Contains(t, text, "The lock is not ready for use: a process can take away the lock of another.")
-	require.NotContains(t, text, "make replay", "a replay is simulated")
-	require.True(t, strings.HasSuffix(text, "\n\nBROKEN: owner-only\n"), text)
+	require.Contains(t, text, "Do not use this lock: two processes can hold it")
+	require.Contains(t, text, "Again: make replay LOCK=mine RACE=misdelete\n\nIt happened on your server: use the same REDIS_URL.")
+	require.True(t, strings.HasSuffix(text, "\n\nBROKEN: owner-only (two holders)\n"), text)
 
 	require.Contains(t, text, "\nSome races are not judged: "+reason+".\n")
 

@@ -148,7 +148,11 @@ func explorations(c userlock.Conclusion) (text string) {
 		case verdict.Broken:
 			lines += fmt.Sprintf("BROKEN  %s, after %s\n", f.Invariant, plural(f.Schedules, "schedule"))
 		case verdict.Holds:
-			lines += fmt.Sprintf("holds   %s, %s\n", checked, plural(f.Schedules, "schedule"))
+			line := fmt.Sprintf("holds   %s, %s\n", checked, plural(f.Schedules, "schedule"))
+			if drawing.Width(line) > markdown.Width-2 {
+				line = fmt.Sprintf("holds   %s\n        %s\n", checked, plural(f.Schedules, "schedule"))
+			}
+			lines += line
 		default:
 			lines += fmt.Sprintf("%-7s %s\n", cmp.Or(f.Verdict, "ended"), checked)
 		}

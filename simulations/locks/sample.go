@@ -19,6 +19,9 @@ func (s Subject) Sample() Locker {
 // SampleAndClient is Sample that also returns the client that the lock has got, which is closed. New may send
 // commands, for example to load a script.
 func (s Subject) SampleAndClient() (sample Locker, client redis.UniversalClient) {
+	if s.As != nil { // the variables of its package may have the client of an earlier run
+		s = s.As(0)
+	}
 	WithRedis(func(connect func() redis.UniversalClient) {
 		client = connect()
 		sample = s.Holder(slices.Repeat([]redis.UniversalClient{client}, s.Servers()), "any")

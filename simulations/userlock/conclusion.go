@@ -43,7 +43,8 @@ func (j Judged) Conclude(lock Lock) Conclusion {
 	if c.Promises == nil && len(c.Explorations) > 0 {
 		c.Promises, c.OnlyCrashes = c.Explorations[0].Checked, c.Explorations[0].Bounds.OnlyCrashes
 	}
-	c.Violations, c.Reason = c.worstViolations(), c.whyIncomplete()
+	c.Violations = c.worstViolations()
+	c.Reason = c.whyIncomplete()
 	for _, f := range c.Violations {
 		c.Broken = append(c.Broken, f.Invariant)
 	}

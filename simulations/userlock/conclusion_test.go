@@ -43,12 +43,43 @@ func TestConclude(t *testing.T) {
 		},
 		"a race that is not judged hides no violation": {
 			judged: Judged{Findings: []Finding{{Race: "misdelete", Verdict: verdict.NotJudged, Reason: "HPEXPIRE is unknown"},
-				exploration(verdict.Broken, judge.Told, judge.Told)}},
+				exploration(verdict.Broken, judge.Told, judge.OwnerOnly, judge.Told)}},
 			verdict: verdict.Broken, reason: "HPEXPIRE is unknown", broken: promises{judge.Told},
 		},
-		"a rule that is not judged": {
+		"a general rule that is not judged": {
 			judged: Judged{Findings: []Finding{exploration(verdict.Holds, "", judge.OwnerOnly),
-				{RuleName: "busy", Verdict: verdict.NotJudged, Reason: "it waits for a mutex"}}},
+				{RuleName: "two names", Verdict: verdict.NotJudged, Reason: "it waits for a mutex"}}},
+			verdict: verdict.NotJudged, reason: "it waits for a mutex",
+		},
+		"skipped steps": {
+			judged:  Judged{Incomplete: true, Findings: []Finding{exploration(verdict.Holds, "", judge.OwnerOnly)}},
+			verdict: verdict.NotJudged, reason: "the judge has skipped some steps",
+		},
+		"a program that ends, after races that hold": {
+			judged: Judged{Reason: "the program has ended", Promises: promises{judge.OwnerOnly},
+				Findings: []Finding{{Race: "misdelete", OnServer: true, Verdict: verdict.Holds}, {Race: "partition", OnServer: true}}},
+			verdict: verdict.NotJudged, reason: "the program has ended",
+		},
+		"a server does not replace an exploration of a lock that can be simulated": {
+			judged: Judged{Findings: []Finding{
+				{Race: "misdelete", Verdict: verdict.Holds}, {Race: "handoff", OnServer: true, Verdict: verdict.Holds},
+				{Bounds: &explorer.Bounds{}, Verdict: verdict.NotJudged, Reason: "the lock is random"},
+			}},
+			verdict: verdict.NotJudged, reason: "the lock is random",
+		},
+		"a race about a promise is not judged": {
+			judged: Judged{Findings: []Finding{{Race: "gc-pause", Verdict: verdict.NotJudged, Reason: "no fault"},
+				exploration(verdict.Holds, "", judge.OwnerOnly)}},
+			verdict: verdict.NotJudged, reason: "no fault",
+		},
+		"a race about something else is not judged": {
+			judged: Judged{Findings: []Finding{{Race: "partition", Verdict: verdict.NotJudged, Reason: "no fault"},
+				exploration(verdict.Holds, "", judge.OwnerOnly)}},
+			verdict: verdict.Holds, kept: promises{judge.OwnerOnly},
+		},
+		"a convention that is not judged": {
+			judged: Judged{Findings: []Finding{exploration(verdict.Holds, "", judge.OwnerOnly),
+				{RuleName: "busy", Convention: true, Verdict: verdict.NotJudged, Reason: "it waits for a mutex"}}},
 			verdict: verdict.Holds, kept: promises{judge.OwnerOnly},
 		},
 		"too many interleavings": {

@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -15,13 +16,13 @@ type Consequence string
 
 const (
 	TwoHolders Consequence = "two holders" // two processes can work, or write, at the same time
-	Failure    Consequence = "fails"       // the lock panics, or does not work
 	Blocked    Consequence = "blocked"     // the lock, or a waiter, stays blocked for longer than a TTL
+	Failure    Consequence = "fails"       // the lock panics, does not work, or never stops sending commands
 	Delay      Consequence = "delay"       // of one TTL at most
 )
 
 // bySeverity has the worst consequence first.
-var bySeverity = []Consequence{TwoHolders, Failure, Blocked, Delay}
+var bySeverity = []Consequence{TwoHolders, Blocked, Failure, Delay}
 
 // Consequence classifies a finding whose verdict is Broken.
 func (f Finding) Consequence() Consequence {
@@ -74,15 +75,14 @@ func compareSeverity(a, b Finding) int {
 // it. The races in which the lock breaks in the same way show which stage it lacks.
 func (c Conclusion) Solution(violation Finding) (solution string) {
 	event := violation.conflict()
-	byWatchdog := event.Kind == trace.Carried && event.DoingOf(event.Actor) == trace.Working
-	if c.Renews != nil && (byWatchdog || event.Conflict.Kind == trace.SendsAfterEnd) {
+	if c.Renews != nil && violation.byWatchdog() {
 		return "5"
 	}
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
 		race, _ := races.Find(f.Race)
 		same := c.isViolation(f) && f.Invariant == violation.Invariant && f.conflict().Conflict.Kind == event.Conflict.Kind
-		if same && race.About == f.Invariant && event.Conflict.Kind != trace.NeverAcquired && (solution == "" || race.Solution < solution) {
-			solution = race.Solution
+		if same && race.About == f.Invariant && race.Solution != "" && event.Conflict.Kind != trace.NeverAcquired {
+			solution = min(cmp.Or(solution, race.Solution), race.Solution)
 		}
 	}
 	switch {
@@ -97,6 +97,18 @@ func (c Conclusion) Solution(violation Finding) (solution string) {
 		return solution
 	}
 	return solutionByPromise[violation.Invariant]
+}
+
+// byWatchdog reports whether the promise is broken by a command that neither acquires nor releases the lock.
+func (f Finding) byWatchdog() bool {
+	event := f.conflict()
+	switch event.Conflict.Kind {
+	case trace.SendsAfterEnd:
+		return true
+	case trace.LeaseChanged, trace.KeyOverwritten:
+		return slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool { return e.Kind == trace.Entered && e.Actor == event.Actor })
+	}
+	return event.Kind == trace.Carried && event.DoingOf(event.Actor) == trace.Working
 }
 
 // waitsIn reports whether a race is about waiting.

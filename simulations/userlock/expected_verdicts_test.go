@@ -20,8 +20,9 @@ var expectedVerdicts = []struct {
 	promises         []judge.Invariant // to check; Broken means all of them. nil: those that the lock makes
 	expiries, faults int               // as in explorer.Bounds
 	verdict          verdict.Verdict
-	reason           string // for NotJudged: a part of it
-	shows            string // for Broken: a part of the timeline
+	broken           judge.Invariant // for Broken without promises
+	reason           string          // for NotJudged: a part of it
+	shows            string          // for Broken: a part of the timeline
 
 	short bool // judge the lock with -short, too
 }{
@@ -60,6 +61,9 @@ var expectedVerdicts = []struct {
 	{folder: "watchdog", verdict: verdict.Holds},
 	{folder: "endless_watchdog", promises: only(judge.NoOrphan), verdict: verdict.Broken, shows: "still sends commands"},
 	{folder: "heartbeat", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Broken, shows: "<- too early"},
+	{folder: "second_unlock", verdict: verdict.Broken, broken: judge.Sound, shows: "close of closed channel"},
+	{folder: "fails_open", verdict: verdict.Broken, broken: judge.Exclusion, shows: "TryLock without a connection"},
+	{folder: "fails_open", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "without_key", verdict: verdict.NotJudged, reason: "no key in Redis"},
 	{folder: "abandoned_attempt", promises: safety, faults: 1, verdict: verdict.Holds},
 }
@@ -98,7 +102,9 @@ func TestExpectedVerdicts(t *testing.T) {
 			require.Equal(t, test.verdict, c.Verdict, "%s\n%s", c.Reason, story)
 			require.Contains(t, c.Reason, test.reason)
 			require.Contains(t, story, test.shows)
-			if test.verdict == verdict.Broken {
+			if test.broken != "" {
+				require.Equal(t, only(test.broken), c.Broken, story)
+			} else if test.verdict == verdict.Broken {
 				require.Equal(t, test.promises, c.Broken, story)
 			}
 		})

@@ -46,6 +46,9 @@ func TestProgramIsJudgedLikeGo(t *testing.T) {
 	require.Equal(t, stage2.Violations[0].Replay(), program.Violations[0].Replay())
 	require.Equal(t, stage2.Explorations[0].Schedules, program.Explorations[0].Schedules)
 	for i, race := range stage2.Races {
+		if race.Race == "one-process" { // a program has one lock object
+			continue
+		}
 		require.Equal(t, race.Verdict, program.Races[i].Verdict, race.Race)
 	}
 }
@@ -140,6 +143,9 @@ func TestProgramThatRenews(t *testing.T) {
 	}
 	require.Equal(t, verdict.Holds, verdicts["overrun"])
 	require.Equal(t, verdict.Broken, verdicts["gc-pause"])
+	require.Equal(t, verdict.Broken, verdicts["renewal-pause"]) // GET, compare, PEXPIRE
+	require.Equal(t, verdict.Holds, verdicts["renewal-crash"])
+	require.Equal(t, verdict.Holds, verdicts["after-unlock"])
 }
 
 // The races in real time have shorter leases than those in the simulation.
@@ -151,7 +157,7 @@ func TestProgramWithFixedLease(t *testing.T) {
 	s := &session{t: t, program: external.New(lock.Program, lock.Dir)}
 	defer s.program.Close()
 	s.Program, s.RealTime, s.realTime = lock.Program, "it renews", s.program.RealTime()
-	s.examineProgram()
+	s.examine()
 	steps := s.realTimeSteps()
 	require.NotEmpty(t, steps)
 	for _, step := range steps {

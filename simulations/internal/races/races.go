@@ -20,7 +20,7 @@ import (
 // Race is a scenario with what the judge needs to know about it.
 type Race struct {
 	world.Scenario        // a further race has no Story: see For
-	Solution       string // the first lock that holds in it: the number of a stage, or "fenced"; "": only a quorum does
+	Solution       string // the first lock that holds in it: the number of a stage, or "fenced"; "": no stage is about it
 	Watchdog       bool   // only for locks that renew their lease
 
 	lease time.Duration // in real time; 0: a tenth of the TTL

@@ -15,8 +15,7 @@ var shortTTL = Race{
 		What:  "the TTL is less than a second",
 		About: judge.Exclusion,
 	},
-	Solution: "1",
-	lease:    ttl,
+	lease: ttl,
 	story: func(r run) {
 		a, b, short := r.A, r.B, 400*time.Millisecond
 		if r.RealTime {

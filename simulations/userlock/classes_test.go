@@ -1,0 +1,184 @@
+package userlock
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
+)
+
+// sessionFor returns a session in this process, for a lock of flawedSubject.
+func sessionFor(t *testing.T, words string, promises ...judge.Invariant) *session {
+	s := &session{t: t, subject: flawedSubject(strings.Split(words, "; ")...)}
+	s.Folder, s.Offline, s.Bounds = "mine", true, explorer.Bounds{Expiries: noExpiry, Check: promises}
+	s.Results = filepath.Join(t.TempDir(), "results")
+	return s
+}
+
+// concludeWithoutRules leaves out the rules, because a broken one fails the test.
+func concludeWithoutRules(s *session) Conclusion {
+	s.judge(slices.DeleteFunc(s.allSteps(), func(step step) bool { return step.RuleName != "" }), false)
+	return s.results.Conclude(s.Lock)
+}
+
+// classes has a lock for each class of bugs, with the race that must find it.
+var classes = []struct {
+	lock, race  string
+	promise     judge.Invariant
+	consequence Consequence
+	solution    string
+	realTime    bool // also test the race on a real server
+}{
+	{"looks, then sets", "simultaneous", judge.OwnerOnly, TwoHolders, "1", false},
+	{"plain delete", "misdelete", judge.OwnerOnly, TwoHolders, "2", false},
+	{"token of the process", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
+	{"token of the process; one client", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
+	{"truncates", "short-ttl", judge.NoOrphan, Blocked, "1", true},
+	{"watchdog; gives up", "long-work", judge.Exclusion, TwoHolders, "5", false},
+	{"watchdog; too rarely", "long-work", judge.Exclusion, TwoHolders, "5", true},
+	{"watchdog; releases", "long-work", judge.Exclusion, TwoHolders, "5", true},
+	{"watchdog; renews only once", "second-use", judge.Exclusion, TwoHolders, "5", true},
+	{"watchdog; plain expire", "renewal-pause", judge.OwnerOnly, TwoHolders, "5", true},
+	{"watchdog; looks, then renews", "renewal-pause", judge.OwnerOnly, TwoHolders, "5", true},
+	{"watchdog; drops the TTL", "renewal-crash", judge.NoOrphan, Blocked, "5", true},
+	{"watchdog; wrong unit", "renewal-crash", judge.NoOrphan, Blocked, "5", true},
+	{"watchdog; revives", "after-unlock", judge.NoOrphan, Blocked, "5", true},
+	{"waits; watchdog; no watchdog after a wait", "work-after-wait", judge.Exclusion, TwoHolders, "5", true},
+	{"waits; watchdog after a wait; gives up", "long-work", judge.Exclusion, TwoHolders, "5", false},
+	{"waits; succeeds at the limit", "wait-limit", judge.Exclusion, TwoHolders, "4", true},
+	{"waits; never tries again", "no-wake-up", judge.BoundedWait, Blocked, "4", false},
+	{"waits", "lost-reply", judge.NoOrphan, Delay, "4", false},
+	{"waits; loads its script", "lost-reply", judge.NoOrphan, Delay, "4", false},
+}
+
+func TestClassesOfBugs(t *testing.T) {
+	for _, class := range classes {
+		t.Run(class.lock, func(t *testing.T) {
+			c := concludeWithoutRules(sessionFor(t, class.lock))
+			require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
+			found, _ := c.race(class.race)
+			require.True(t, c.isViolation(found), "%s: %s", class.race, found.Verdict)
+			require.Equal(t, class.promise, found.Invariant, found.Run)
+			worst := c.Violations[0]
+			require.Equal(t, class.consequence, worst.Consequence(), worst.Run)
+			require.Equal(t, class.solution, c.Solution(worst), worst.Run)
+			if c.Reason == "" {
+				require.Equal(t, meanings[class.consequence], c.Guidance[0])
+			}
+			requireTranslated(t, c)
+
+			for _, violation := range c.Violations { // its command repeats it
+				again := sessionFor(t, class.lock, violation.Invariant)
+				if again.Race = violation.Race; again.Race == "" {
+					again.Schedule = violation.Replay()
+				}
+				require.Equal(t, violation.Sentence(), concludeWithoutRules(again).Last().Sentence())
+			}
+		})
+	}
+}
+
+func requireTranslated(t *testing.T, c Conclusion) {
+	for _, sentence := range slices.Concat(c.Tested, c.NotTested, c.Assumptions, c.Guidance) {
+		require.NotContains(t, sentence, "safe")
+		require.NotRegexp(t, `[a-z]+ [a-z]+ [a-z]+`, translate.InChinese(sentence))
+	}
+}
+
+func TestCorrectTwins(t *testing.T) {
+	for lock, says := range map[string]string{
+		"":                     "Longer work needs a lock that renews",
+		"one client":           "Longer work needs a lock that renews",
+		"watchdog":             "The watchdog, during work of up to 100 leases.",
+		"watchdog; one client": "is not told of its loss",
+		"whole seconds only":   "Not run (short-ttl): the lock refuses a TTL below one second with an error.",
+		"single use":           "Not run (second-use): the lock refuses a second use with an error.",
+		"other methods":        "Lock is not called, because its signature is not Lock(ctx, ttl) error. Other methods: Extend.",
+	} {
+		t.Run(lock, func(t *testing.T) {
+			c := concludeWithoutRules(sessionFor(t, lock))
+			require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Violations)
+			require.Contains(t, strings.Join(slices.Concat(c.Tested, c.NotTested, c.Guidance), " "), says)
+			requireTranslated(t, c)
+		})
+	}
+}
+
+// These locks poll, so a lost reply and a slow network delay them. Nothing else is wrong.
+func TestCorrectTwinsThatWait(t *testing.T) {
+	for _, lock := range []string{"waits", "waits; watchdog", "waits; watchdog after a wait"} {
+		c := concludeWithoutRules(sessionFor(t, lock))
+		require.Equal(t, Delay, c.Violations[0].Consequence(), lock)
+		for _, f := range c.Races {
+			if race, _ := races.Find(f.Race); race.Further() && f.Verdict != verdict.NotOffered {
+				require.Equal(t, verdict.Holds, f.Verdict, "%s: %s\n%s", lock, f.Race, f.Run)
+			}
+		}
+	}
+}
+
+func TestPromisesLimitTheVerdict(t *testing.T) {
+	c := concludeWithoutRules(sessionFor(t, "watchdog; releases", judge.OwnerOnly))
+	require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Broken)
+	require.Contains(t, c.NotTested[0], "Promises other than owner-only.")
+	require.Empty(t, c.Guidance)
+}
+
+// A lease that is far too long makes the races about its end useless.
+func TestRaceThatTestsNothingDoesNotHold(t *testing.T) {
+	c := concludeWithoutRules(sessionFor(t, "watchdog; wrong unit", judge.OwnerOnly))
+	require.Equal(t, verdict.NotJudged, c.Verdict)
+	require.Contains(t, c.Reason, "the lease is much longer than the TTL")
+
+	c = concludeWithoutRules(sessionFor(t, "watchdog; too rarely", judge.OwnerOnly))
+	require.Equal(t, verdict.NotJudged, c.Verdict)
+	require.Equal(t, "the fault of the race was never injected", c.Reason)
+}
+
+func TestClassesInRealTime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	server := realredis.Start(t)
+	play := func(t *testing.T, lock, name string) Finding {
+		s := sessionFor(t, lock)
+		s.examine()
+		race, err := races.Find(name)
+		require.NoError(t, err)
+		step := s.serverStep(realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}, race, s.subject)
+		found := step.run(step.Finding)
+		if found.Reason == realredis.ErrSlow.Error() {
+			t.Skip(found.Reason)
+		}
+		return found
+	}
+	twins := map[string]bool{}
+	for _, class := range classes {
+		if !class.realTime {
+			continue
+		}
+		t.Run(class.lock, func(t *testing.T) {
+			t.Parallel()
+			found := play(t, class.lock, class.race)
+			require.Equal(t, class.promise, found.Invariant, "%s %s\n%s", found.Verdict, found.Reason, found.Run)
+		})
+		if !twins[class.race] {
+			twins[class.race] = true
+			t.Run("correct in "+class.race, func(t *testing.T) {
+				t.Parallel()
+				found := play(t, "waits; watchdog", class.race)
+				require.Equal(t, verdict.Holds, found.Verdict, found.Run)
+			})
+		}
+	}
+}

@@ -1,0 +1,205 @@
+package userlock
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/locks"
+)
+
+const (
+	ifOwner     = "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end "
+	renewScript = ifOwner + "return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+)
+
+// flawedLock is a correct lock without any word. Each word adds a feature, such as "watchdog", or a bug.
+type flawedLock struct {
+	*flawedProcess
+	client redis.UniversalClient
+	key    string
+
+	mu    sync.Mutex
+	token string
+	stop  func() // nil: it does not hold the lock
+	uses  int
+}
+
+// flawedProcess has what a package keeps in its variables.
+type flawedProcess struct {
+	words  []string
+	token  string
+	shared redis.UniversalClient
+}
+
+func (p *flawedProcess) has(word string) bool { return slices.Contains(p.words, word) }
+
+func flawedSubject(words ...string) locks.Subject {
+	as := func(int) locks.Subject {
+		p := &flawedProcess{words: words, token: rand.Text()}
+		return locks.Subject{New: p.newLock}
+	}
+	subject := as(0)
+	subject.As = as
+	return subject
+}
+
+func (p *flawedProcess) newLock(client redis.UniversalClient, name string) locks.Locker {
+	if p.has("one client") && p.shared != nil {
+		client = p.shared
+	}
+	p.shared = client
+	l := &flawedLock{flawedProcess: p, client: client, key: "lock:{" + name + "}"}
+	switch {
+	case p.has("waits"):
+		return flawedWaiter{l}
+	case p.has("other methods"):
+		return withOtherMethods{l}
+	}
+	return l
+}
+
+func (l *flawedLock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	return l.acquire(ctx, ttl, l.has("watchdog"))
+}
+
+func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool) (bool, error) {
+	switch {
+	case l.has("whole seconds only") && ttl < time.Second:
+		return false, errors.New("the TTL is too short")
+	case l.has("single use") && l.used():
+		return false, errors.New("the lock was used before")
+	}
+	token := rand.Text()
+	if l.has("token of the process") {
+		token = l.flawedProcess.token
+	}
+	if acquired, err := l.set(ctx, token, ttl); !acquired {
+		return false, err
+	}
+	held, stop := context.WithCancel(context.Background())
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.token, l.stop, l.uses = token, stop, l.uses+1; renews && !(l.has("renews only once") && l.uses > 1) {
+		go l.watch(held, token, ttl)
+	}
+	return true, nil
+}
+
+func (l *flawedLock) used() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.uses > 0
+}
+
+func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (bool, error) {
+	switch {
+	case l.has("looks, then sets"):
+		if n, err := l.client.Exists(ctx, l.key).Result(); n > 0 || err != nil {
+			return false, err
+		}
+		err := l.client.Set(ctx, l.key, token, ttl).Err()
+		return err == nil, err
+	case l.has("truncates"):
+		ttl = ttl.Truncate(time.Second)
+	case l.has("loads its script"):
+		script := redis.NewScript("return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) and 1 or 0")
+		acquired, err := script.EvalSha(ctx, l.client, []string{l.key}, token, ttl.Milliseconds()).Bool()
+		if redis.HasErrorPrefix(err, "NOSCRIPT") && script.Load(ctx, l.client).Err() == nil {
+			return l.set(ctx, token, ttl)
+		}
+		return acquired, err
+	}
+	return l.client.SetNX(ctx, l.key, token, ttl).Result()
+}
+
+func (l *flawedLock) watch(held context.Context, token string, ttl time.Duration) {
+	if l.has("revives") {
+		later, stop := context.WithCancel(context.Background())
+		defer stop()
+		context.AfterFunc(held, func() { time.AfterFunc(5*ttl, stop) })
+		held = later
+	}
+	interval := ttl * 3 / 10
+	if l.has("too rarely") {
+		interval = ttl * 11 / 10
+	}
+	for renewals := 0; renewals < 50 || !l.has("gives up"); renewals++ {
+		select {
+		case <-held.Done():
+			return
+		case <-time.After(interval):
+		}
+		if !l.renew(held, token, ttl) {
+			return
+		}
+	}
+}
+
+func (l *flawedLock) renew(ctx context.Context, token string, ttl time.Duration) (again bool) {
+	script := renewScript
+	switch {
+	case l.has("plain expire"):
+		return l.client.PExpire(ctx, l.key, ttl).Val()
+	case l.has("looks, then renews"):
+		return l.client.Get(ctx, l.key).Val() == token && l.client.PExpire(ctx, l.key, ttl).Val()
+	case l.has("drops the TTL"):
+		script = ifOwner + "redis.call('SET', KEYS[1], ARGV[1]) return 1"
+	case l.has("wrong unit"):
+		script = ifOwner + "return redis.call('EXPIRE', KEYS[1], ARGV[2])"
+	case l.has("releases"):
+		script = releaseScript
+	case l.has("revives"):
+		script = "redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) " + renewScript
+	}
+	renewed, _ := l.client.Eval(ctx, script, []string{l.key}, token, ttl.Milliseconds()).Bool()
+	return renewed
+}
+
+func (l *flawedLock) Unlock(ctx context.Context) error {
+	l.mu.Lock()
+	token, stop := l.token, l.stop
+	l.stop = nil
+	l.mu.Unlock()
+	if stop == nil {
+		return errors.New("not held")
+	}
+	stop()
+	if l.has("plain delete") {
+		return l.client.Del(ctx, l.key).Err()
+	}
+	return l.client.Eval(context.WithoutCancel(ctx), releaseScript, []string{l.key}, token).Err()
+}
+
+type flawedWaiter struct{ *flawedLock }
+
+func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
+	renews := l.has("watchdog") && !l.has("no watchdog after a wait") || l.has("watchdog after a wait")
+	pause := 450 * time.Millisecond
+	if l.has("never tries again") {
+		pause = time.Hour
+	}
+	for {
+		if acquired, err := l.acquire(ctx, ttl, renews); acquired || err != nil {
+			return err
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			if l.has("succeeds at the limit") {
+				return nil
+			}
+			return ctx.Err()
+		}
+	}
+}
+
+type withOtherMethods struct{ *flawedLock }
+
+func (withOtherMethods) Lock(context.Context) error { return nil }
+func (withOtherMethods) Extend() error              { return nil }
