@@ -15,6 +15,11 @@ var _ = translate.Add(translate.Table{
 
 	"working":                "执行业务",
 	"reply lost":             "响应丢失",
+	"late request arrives":   "迟到的请求到达",
+	"read timeout":           "读超时",
+	"reply delayed":          "响应延迟",
+	"reply arrives":          "响应到达",
+	"delayed":                "延迟",
 	"reply lost, resent":     "响应丢失，自动重发",
 	"subscription closed":    "订阅已断开",
 	"0 receivers":            "0 个接收者",

@@ -27,7 +27,7 @@ func Action(e trace.Event) string { return translate.Text(action(e)) }
 
 func action(e trace.Event) string {
 	switch e.Kind {
-	case trace.Carried, trace.Sent, trace.Lost, trace.Subscribed, trace.Published:
+	case trace.Carried, trace.Sent, trace.Lost, trace.Delayed, trace.Subscribed, trace.Published:
 		if e.Node != "" {
 			return plain(command(e.Command)) + " @" + e.Node
 		}
@@ -63,6 +63,10 @@ var actions = map[trace.Kind]string{
 	trace.Entered:      "working",
 	trace.ReplyLost:    "reply lost",
 	trace.Resent:       "reply lost, resent",
+	trace.ArrivedLate:  "late request arrives",
+	trace.TimedOut:     "read timeout",
+	trace.ReplyDelayed: "reply delayed",
+	trace.ReplyArrived: "reply arrives",
 	trace.Unsubscribed: "subscription closed",
 	trace.Told:         "told: lock lost",
 	trace.Stopped:      "paused",
@@ -80,7 +84,7 @@ func symbol(e trace.Event) string {
 	switch e.Kind {
 	case trace.Entered:
 		return symbols[trace.Working] + " "
-	case trace.ReplyLost, trace.Resent, trace.Stopped, trace.WentOn:
+	case trace.ReplyLost, trace.TimedOut, trace.ReplyDelayed, trace.ReplyArrived, trace.Resent, trace.Stopped, trace.WentOn:
 		return symbols[trace.Standing] + " "
 	}
 	return ""
@@ -93,6 +97,10 @@ func result(e trace.Event) string {
 		return reply(e.Command)
 	case trace.Lost:
 		return cmp.Or(e.Command.Reply.Text, "lost")
+	case trace.Delayed:
+		return translate.Text("delayed")
+	case trace.Subscribed:
+		return translate.Text(e.Command.Reply.Text)
 	case trace.Sent:
 		return translate.Text("waits")
 	}

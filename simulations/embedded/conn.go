@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/world"
 )
 
 // bufferedConn is a client's connection. Like a real one it has a receive buffer: on a plain pipe, a
@@ -22,6 +23,7 @@ type bufferedConn struct {
 
 	subscriptions *subscriptionLog
 	subscribed    atomic.Bool // the connection has sent a subscription
+	held          heldRequests
 
 	mu sync.Mutex
 	*pipe
@@ -97,6 +99,14 @@ func (c *bufferedConn) current() *pipe {
 }
 
 func (c *bufferedConn) Write(data []byte) (int, error) {
+	if c.holdBack(data) {
+		return len(data), nil
+	}
+	return c.send(data)
+}
+
+// send passes a request to Redis.
+func (c *bufferedConn) send(data []byte) (int, error) {
 	p := c.current()
 	if _, closed := p.take(nil); closed {
 		var err error
@@ -109,17 +119,18 @@ func (c *bufferedConn) Write(data []byte) (int, error) {
 	}
 	n, err := p.Conn.Write(data)
 	if command := subscriptionIn(data); command != nil && err == nil {
-		c.subscriptions.add(command)
+		c.subscriptions.add(world.Subscription{Command: command})
 		c.subscribed.Store(true)
 	}
 	return n, err
 }
 
 func (c *bufferedConn) Close() error {
+	c.held.drop()
 	p := c.current()
 	c.client.Closed(c.origin)
 	if c.subscribed.Swap(false) {
-		c.subscriptions.add(nil)
+		c.subscriptions.add(world.Subscription{})
 	}
 	return p.Conn.Close()
 }

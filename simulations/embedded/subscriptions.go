@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/alicebob/miniredis/v2/server"
@@ -23,12 +24,15 @@ import (
 type subscriptionLog struct {
 	mu   sync.Mutex
 	sent []world.Subscription
+
+	delay atomic.Int64 // see DelaySubscriptions
 }
 
-func (l *subscriptionLog) add(command []string) {
+func (l *subscriptionLog) add(s world.Subscription) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.sent = append(l.sent, world.Subscription{At: time.Now(), Command: command})
+	s.At = time.Now()
+	l.sent = append(l.sent, s)
 }
 
 // Subscriptions returns the subscriptions that a client of Connect has sent or ended, in order.

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/world"
@@ -16,7 +18,7 @@ import (
 type Bounds struct {
 	Actors   int               // processes, 1 to 4
 	Expiries int               // how often a lease, or the time limit of a wait, ends while processes are slow; -1: never
-	Faults   int               // how many of: crash, lost request, lost reply, pause
+	Faults   int               // how many of: crash, lost request, lost reply, pause, delay
 	Check    []judge.Invariant // nil: judge.Promises of the subject
 	Ignore   []judge.Invariant // violations of these end their run, but not the exploration
 
@@ -26,6 +28,9 @@ type Bounds struct {
 
 	// OnlyPauses limits the faults to pauses: of a process, after Redis has executed its command.
 	OnlyPauses bool
+
+	// OnlyFaults limits the faults to those with these letters, such as "qr". "": all of FaultSteps.
+	OnlyFaults string
 
 	// These limit the work: an exploration that needs more ends with the verdict Stopped. A limit on time would make
 	// the verdict depend on the machine. 0: no limit.
@@ -37,8 +42,11 @@ type Bounds struct {
 func (b Bounds) String() string {
 	b = b.withDefaultCounts()
 	fault := "fault"
-	if b.OnlyPauses {
+	switch {
+	case b.OnlyPauses:
 		fault = "pause"
+	case b.OnlyFaults != "" && strings.Trim(b.OnlyFaults, schedule.DelayLetters) == "":
+		fault = "delay"
 	}
 	return fmt.Sprintf("every interleaving of %s, %s, %s",
 		atMost(b.Actors, "process", "processes", ""), atMost(b.Expiries, "expiry", "expiries", "up to "), atMost(b.Faults, fault, fault+"s", "up to "))
@@ -64,6 +72,9 @@ func (b Bounds) withDefaults(t *testing.T, subject locks.Subject) Bounds {
 	t.Helper()
 	if b.Actors < 0 || b.Actors > world.MostActors || b.Expiries < -1 || b.Faults < 0 {
 		t.Fatalf("bounds %+v: use 1 to %d processes, -1 expiries or more, and 0 faults or more", b, world.MostActors)
+	}
+	if strings.Trim(b.OnlyFaults, schedule.FaultLetters) != "" {
+		t.Fatalf("bounds %+v: the letters of the faults are %s", b, schedule.FaultLetters)
 	}
 	b = b.withDefaultCounts()
 	promises := judge.Promises(subject)

@@ -15,5 +15,8 @@ var _ = translate.Add(translate.Table{
 	"no fault":                         "没有故障",
 	"up to 1 pause":                    "最多 1 次暂停",
 	"up to %s pauses":                  "最多 $1 次暂停",
+	"up to 1 delay":                    "最多 1 次延迟",
+	"up to %s delays":                  "最多 $1 次延迟",
+	"no delay":                         "没有延迟",
 	"no pause":                         "没有暂停",
 })

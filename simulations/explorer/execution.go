@@ -76,7 +76,7 @@ func (x *execution) enabled() (plain []string) {
 	if len(plain) == 0 {
 		plain = justPaused
 	}
-	return append(plain, faulty...)
+	return slices.Concat(plain, x.arrivals(), faulty)
 }
 
 // stepsOf returns the enabled steps of a process, and the same steps with each possible fault.
@@ -90,12 +90,8 @@ func (x *execution) stepsOf(a world.ProcessView) (plain, faulty []string) {
 		}
 		name := schedule.Step(a.Name, i)
 		plain = append(plain, name)
-		if x.faultsUsed < x.bounds.Faults && step != world.Write && !a.Piped {
-			for _, f := range schedule.Faults {
-				if !x.bounds.OnlyPauses || f.Fault == world.PauseAfter {
-					faulty = append(faulty, name+f.Letter)
-				}
-			}
+		for _, letter := range x.faultsAt(a, step) {
+			faulty = append(faulty, name+letter)
 		}
 	}
 	return plain, faulty
@@ -106,7 +102,7 @@ func notStarted(a world.ProcessView) bool { return !a.Began && !a.Dead }
 
 // multiplicity returns how many processes could execute this step with the same effect.
 func (x *execution) multiplicity(step string) (n int) {
-	if step == tick || !x.symmetryReduction {
+	if !ofProcess(step) || !x.symmetryReduction {
 		return 1
 	}
 	if process, _, _ := schedule.ParseStep(step); !notStarted(x.view.Actors[process]) {
@@ -151,12 +147,15 @@ func (x *execution) admit(step string) bool {
 func (x *execution) step(step string) {
 	x.schedule += step
 	before, now, interactions := x.lastProcess, x.view.Now, x.Interactions()
-	defer func() { x.local = step != tick && x.view.Now == now && x.Interactions() == interactions }()
-	if step == tick {
+	defer func() { x.local = ofProcess(step) && x.view.Now == now && x.Interactions() == interactions }()
+	switch process, nth, fault := schedule.ParseStep(step); {
+	case step == tick:
 		x.lastProcess = ""
 		x.passTime()
-	} else {
-		process, nth, fault := schedule.ParseStep(step)
+	case isArrival(step):
+		x.lastProcess = schedule.Arrival
+		x.DeliverLate(nth)
+	default:
 		x.lastProcess = x.view.Actors[process].Name
 		if x.Take(process, nth, fault) && fault != world.NoFault {
 			x.faultsUsed++

@@ -20,6 +20,8 @@ import (
 // A process that waits for its own command is paused meanwhile, and has not sent it. A process in the critical
 // section is not paused: its client gives up a command of the watchdog after the read timeout.
 //
+// A late request delays nothing: time passes as if it were lost.
+//
 // Bounds says how many expiries there can be.
 
 // mustWait tells whether only the passing of time enables a step.
@@ -53,9 +55,9 @@ func (x *execution) passTime() {
 }
 
 // advance lets time pass until a lease or the time limit of a wait ends, for a minute at most, or, unless all
-// processes are slow, until another step is enabled. It returns false in the last case.
+// processes are slow, until another step is enabled or the wait for a reply ends. It returns false in these cases.
 func (x *execution) advance(slow bool) (expired bool) {
-	steps, owner := x.countSteps(), x.owner()
+	steps, owner, awaited := x.countSteps(), x.owner(), x.countAwaited()
 	latest := min(x.view.Now+time.Minute, x.nextWaitEnd())
 	for {
 		end := latest // a watchdog without a lease may send and give up commands for ever
@@ -68,7 +70,7 @@ func (x *execution) advance(slow bool) (expired bool) {
 			return true
 		}
 		now := x.countSteps()
-		if !slow && now > steps {
+		if !slow && (now > steps || x.countAwaited() < awaited) {
 			return false
 		}
 		steps = min(steps, now) // a client may have given up a command
@@ -100,6 +102,13 @@ func (x *execution) countSteps() (n int) {
 	return n
 }
 
+func (x *execution) countAwaited() (n int) {
+	for _, a := range x.view.Actors {
+		n += a.Awaits
+	}
+	return n
+}
+
 func (x *execution) any(is func(world.ProcessView) bool) bool {
 	return slices.ContainsFunc(x.view.Actors, is)
 }
@@ -107,7 +116,7 @@ func (x *execution) any(is func(world.ProcessView) bool) bool {
 func canStep(a world.ProcessView) bool { return !a.Dead && (a.Stopped || len(a.Steps) > 0) }
 
 // blocked tells whether the process continues only after some time, or when another process wakes it.
-func blocked(a world.ProcessView) bool { return a.Calls && !a.Dead && !canStep(a) }
+func blocked(a world.ProcessView) bool { return (a.Calls || a.Awaits > 0) && !a.Dead && !canStep(a) }
 
 // delayedByTime tells whether time that passes now delays a step of the process. The work of a holder with a
 // watchdog may take some time while another program runs. If processes cannot wait for the lock, the

@@ -10,6 +10,7 @@ import (
 
 const (
 	ttl       = world.TTL
+	shortTTL  = 2 * time.Second // it ends before the first renewal of a lease of ttl
 	waitLimit = 15 * time.Second
 	work      = 3 * time.Second // a holder may work for so long without an expiry: one renewal
 )
@@ -18,7 +19,7 @@ const (
 // is its work; it releases the lock. After an error other than a timeout, it does not know who owns the
 // lock. Then it tries once more, and after a second error it unlocks.
 func program(p *world.Process) {
-	err := acquire(p)
+	err := firstAttempt(p)
 	if uncertain(err) {
 		err = acquire(p)
 	}
@@ -29,6 +30,15 @@ func program(p *world.Process) {
 	if uncertain(p.Unlock()) {
 		_ = p.Unlock()
 	}
+}
+
+// firstAttempt asks for a shorter lease if its request will be late. Only then can that request shorten the lease of
+// the next attempt.
+func firstAttempt(p *world.Process) error {
+	if p.StartsLate() {
+		return p.TryLock(shortTTL)
+	}
+	return acquire(p)
 }
 
 func acquire(p *world.Process) error {

@@ -116,7 +116,7 @@ func (x *execution) replay(steps string) (Position, error) {
 		return Position{}, fmt.Errorf("step %d of %s, %q, is not enabled there; enabled steps: %s",
 			len(schedule.Split(x.schedule))+1, schedule.Abbreviate(steps), next, cmp.Or(strings.Join(x.enabled(), " "), "none, because the run has ended"))
 	}
-	if !x.any(canStep) {
+	if !x.any(canStep) && x.view.LateRequests == 0 {
 		x.JudgeEnd(ttl)
 		x.view = x.View()
 	}

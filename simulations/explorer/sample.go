@@ -126,9 +126,10 @@ func (x *execution) runPCT(random *rand.Rand, depth, steps int) {
 
 func isPlain(step string) bool { return !schedule.HasFault(step) }
 
-// processOf returns the index of the process that executes a step; that of the clock follows the last.
+// processOf returns the index of the process that executes a step; that of the clock follows the last. A late
+// request has the priority of the clock.
 func (x *execution) processOf(step string) int {
-	if step == tick {
+	if !ofProcess(step) {
 		return x.bounds.Actors
 	}
 	return int(step[0] - 'A')

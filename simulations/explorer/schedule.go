@@ -11,7 +11,7 @@ import (
 // Package internal/schedule defines the notation. The schedule of a lock has one kind of tick, and no failover.
 const tick = schedule.Tick
 
-var lockSchedule = regexp.MustCompile(`^([A-D][2-9]?[` + schedule.FaultLetters + `]?|t)*$`)
+var lockSchedule = regexp.MustCompile(`^([A-D][2-9]?[` + schedule.FaultLetters + `]?|t|x[2-9]?)*$`)
 
 // FaultStep is a fault that a schedule can inject at a command.
 type FaultStep = schedule.FaultStep

@@ -67,7 +67,7 @@ func (c transitionCache) add(from state, step string, t transition) {
 // predict returns the transition of a step without executing it, if an equal one is known.
 func (c transitionCache) predict(from state, step string) (predicted search.Transition[state], known bool) {
 	exposed := func(p publicState) bool { return p.exposed }
-	if step == tick || step == "" || slices.ContainsFunc(from.public[:], exposed) {
+	if step == "" || !ofProcess(step) || slices.ContainsFunc(from.public[:], exposed) {
 		return predicted, false
 	}
 	t, known := c.transitions[from.transitionKey(step)]

@@ -12,7 +12,11 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// faults are those that a player can inject at a move.
+// faultLetters leaves out the explorer's delays. A player can break every lock of the lessons without them, and they
+// would nearly double the list of moves.
+const faultLetters = "ckqrs"
+
+// faults describe the letters.
 var faults = explorer.FaultSteps()
 
 // faultOf returns the fault that a step injects, if any.

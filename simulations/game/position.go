@@ -85,6 +85,7 @@ func hasPrefix(tr, prefix trace.Trace) bool {
 // bounds returns the bounds of the game, with the goal of a state.
 func (g *Game) bounds(s state) explorer.Bounds {
 	bounds := g.Bounds
+	bounds.OnlyFaults = faultLetters
 	bounds.Check = g.goals(s.level)[s.goal]
 	return bounds
 }

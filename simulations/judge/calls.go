@@ -62,7 +62,7 @@ func (j *Judge) Acquired(h *Holder) {
 func (j *Judge) LossReported(h *Holder, inTime bool, cause string) {
 	h.Inside, h.Believes, h.Knows = false, false, true
 	j.Record(h, trace.Event{Kind: trace.Told})
-	if left := j.LeaseEnd() - j.clock(); j.owner == h && inTime && !h.Delayed && left > h.TTL/2 {
+	if left := j.LeaseEnd() - j.clock(); j.owner == h && !j.leftBehind() && inTime && !h.Delayed && left > h.TTL/2 {
 		if cause != "" {
 			cause = ", because " + cause
 		}
@@ -73,6 +73,7 @@ func (j *Judge) LossReported(h *Holder, inTime bool, cause string) {
 // Refused reports that TryLock of h returned false: another process holds the lock.
 func (j *Judge) Refused(h *Holder) {
 	switch owner := j.owner; {
+	case j.leftBehind():
 	case owner == h && j.admission != nil && !h.HadLock:
 		j.handOver(h) // it has closed the lock for a moment
 	case owner == h && !h.Inside:

@@ -35,6 +35,8 @@ type Judge struct {
 	onlyCrashes bool          // see IgnoreLostReplies
 	maxFree     time.Duration // how long the lock may be free
 
+	lateEpoch int // the last epoch whose key a late request has left behind
+
 	admission  func() Admission // nil: the key shows the owner
 	extraLease time.Duration    // see JudgeByAdmission
 }

@@ -17,7 +17,7 @@ import (
 // its program has ended.
 func (j *Judge) Step(ready, over func(*Holder) bool) {
 	j.checkHandoff()
-	if j.owner == nil {
+	if j.owner == nil || j.leftBehind() {
 		return
 	}
 	switch h := j.owner; {
@@ -93,6 +93,9 @@ func (j *Judge) State(writers []*Holder) string {
 		owned = j.ownedSince
 	}
 	text := fmt.Sprintln("owner", name(j.owner), ago(owned), "free", j.free.total, j.maxFree, "written", j.lastWriter > 0)
+	if j.owner != nil && j.lateEpoch == j.epoch {
+		text += "left behind\n"
+	}
 	if j.admission != nil {
 		text += j.admissionState()
 	}

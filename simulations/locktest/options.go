@@ -32,10 +32,18 @@ const (
 	Pause = Fault(appcheck.Pause)
 	// Failover makes Redis lose one or more of the latest writes of the processes.
 	Failover = Fault(appcheck.Failover)
+	// LateRequest makes a command fail, and Redis executes it at any later step.
+	LateRequest = Fault(appcheck.LateRequest)
+	// ReadTimeout is LostReply, but the command fails only after the read timeout of go-redis, five seconds.
+	ReadTimeout = Fault(appcheck.ReadTimeout)
+	// SlowReply delays a reply by four seconds, while the other goroutines of the process run.
+	SlowReply = Fault(appcheck.SlowReply)
+	// LateSubscription makes the subscriptions of a process take effect 10ms after Subscribe has returned.
+	LateSubscription = Fault(appcheck.LateSubscription)
 )
 
-// Faults sets how many faults a run can have, and of which kinds. The default is 0. Without kinds, all except Failover
-// are tried.
+// Faults sets how many faults a run can have, and of which kinds. The default is 0. Without kinds, Crash, LostRequest,
+// LostReply and Pause are tried.
 func Faults(n int, kinds ...Fault) Option {
 	return Option{func(s *settings) {
 		s.Faults, s.Kinds = n, appcheck.DefaultBounds().Kinds

@@ -138,6 +138,9 @@ func (p plan) arrow(r *Row, x int) (end int, drawn bool) {
 	case trace.Lost: // it does not arrive
 		end = redis - 24
 		r.Marks.add("x", cross, end)
+	case trace.Delayed: // it has not arrived yet
+		end = redis - 24
+		r.Marks.add("a", head, end)
 	case trace.Stepped:
 		end = p.databaseLine() - 2
 		r.Marks.add("a", head, end)
@@ -150,6 +153,9 @@ func (p plan) arrow(r *Row, x int) (end int, drawn bool) {
 	case trace.ReplyLost, trace.Resent:
 		r.Marks.add("a", "M%d 0h-7", redis-9)
 		r.Marks.add("x", cross, redis-22)
+		return 0, false
+	case trace.ReplyDelayed:
+		r.Marks.add("a", "M%d 0h-7", redis-9)
 		return 0, false
 	case trace.Crashed:
 		r.Marks.add("x", "M%d-4l8 8m0-8l-8 8", x-4)

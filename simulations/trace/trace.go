@@ -54,7 +54,12 @@ const (
 	Lost         Kind = "lost"          // Command never arrived
 	ReplyLost    Kind = "reply lost"    // of the previous command
 	Resent       Kind = "sent again"    // the previous command, by the client: its reply was lost
-	Subscribed   Kind = "subscribed"    // Command, such as SUBSCRIBE or UNSUBSCRIBE
+	Delayed      Kind = "delayed"       // Command has not arrived yet, and the client has given it up
+	ArrivedLate  Kind = "arrived late"  // a Delayed command, which the next event shows
+	TimedOut     Kind = "timed out"     // the client notices that a reply was lost
+	ReplyDelayed Kind = "reply delayed" // of the previous command
+	ReplyArrived Kind = "reply arrived" // after ReplyDelayed
+	Subscribed   Kind = "subscribed"    // Command, such as SUBSCRIBE or UNSUBSCRIBE; with the reply "delayed", it has no effect yet
 	Unsubscribed Kind = "unsubscribed"  // the process closed the connection of a subscription, and still waits
 	Published    Kind = "published"     // Command, a PUBLISH in the script of the previous command
 	Entered      Kind = "entered"       // the critical section

@@ -120,8 +120,14 @@ var answers = []answer{
 		{"\treturn nil\n}\n", "\treturn l.client.RPush(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
 	{exercise: 4, name: "an attempt every 400ms", edits: []edit{attemptEvery("400*time.Millisecond")}},
-	{exercise: 4, name: "a subscription that is read later", edits: []edit{
+	{exercise: 4, name: "a subscription that is read later", breaks: "every interleaving of 2 processes, no expiry, up to 1 delay", edits: []edit{
 		{"error {\n\tfor {\n", "error {\n\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\tdefer wake.Close()\n\tfor {\n"},
+		{"\t\tcase <-time.After(max", "\t\tcase <-wake.Channel():\n\t\tcase <-time.After(max"},
+		{"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
+	}},
+	{exercise: 4, name: "a subscription that is confirmed first", edits: []edit{
+		{"error {\n\tfor {\n", "error {\n\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\tdefer wake.Close()\n" +
+			"\tif _, err := wake.Receive(ctx); err != nil {\n\t\treturn err\n\t}\n\tfor {\n"},
 		{"\t\tcase <-time.After(max", "\t\tcase <-wake.Channel():\n\t\tcase <-time.After(max"},
 		{"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
@@ -149,6 +155,8 @@ var answers = []answer{
 		edit{"\tswitch {\n", "\tl.wire.Unlock()\n\tswitch {\n"})},
 	{exercise: 5, name: "a lease that starts at the reply", breaks: "partition", edits: append(slices.Clone(watchdog),
 		edit{"token, sent := rand.Text(), time.Now()", "token := rand.Text()"}, edit{"ttl, sent))", "ttl, time.Now()))"},
+		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
+	{exercise: 5, name: "a renewal that counts from its reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
 	{exercise: 5, name: "a watchdog that is never stopped", crash: "The lock leaves a goroutine behind, started at lock.go:", edits: append(slices.Clone(watchdog),
 		edit{"\tw.cancel(ErrNotHeld)\n\t<-w.ended\n", ""}, edit{"case extended == 0:", "case extended < 0:"})},

@@ -76,14 +76,14 @@ func Exercises() []Exercise {
 			Number: 4, Title: "wake a waiter on release",
 			Folder: "stage4_blocking/exercise", From: "stage3_lua", Given: []string{"input.go", "unlock.lua"}, Answer: "stage4_blocking", Short: true,
 			Spared: slices.Concat(subtle, waitsPerfectly), Earlier: []string{"crash-before-expire", "misdelete", "gc-pause", "holder-crash"}, Race: "handoff",
-			Orders: []explorer.Bounds{noExpiryWaiting, ownerOnlyOfTwo},
+			Orders: []explorer.Bounds{noExpiryWaiting, lateSubscription, ownerOnlyOfTwo},
 			Next:   commands.Make("lesson", "4", "change"),
 		}, {
 			Number: 5, Title: "renew the lease, and report its loss",
 			Folder: "stage5_renewal/exercise", From: "stage3_lua", Given: []string{"input.go"}, Answer: "stage5_renewal", Short: true,
 			Spared: slices.Concat(subtle, waitsPerfectly), Earlier: []string{"crash-before-expire", "misdelete", "gc-pause", "holder-crash", "handoff"}, Race: "overrun",
 			After: []string{"partition"}, Steps: watchdogSteps,
-			Orders: []explorer.Bounds{everyPromise},
+			Orders: []explorer.Bounds{everyPromise, slowRenewal},
 			Next:   commands.Make("lesson", "5", "change"),
 		}, {
 			Number: 6, Title: "a release that compares with itself (article 2)",
@@ -137,6 +137,10 @@ var (
 	ownerOnly       = explorer.Bounds{Actors: 3, Expiries: 2, Check: basicPromises[:1]}
 	ownerOnlyOfTwo  = explorer.Bounds{Actors: 2, Expiries: 2, Check: basicPromises[:1]}
 	everyPromise    = explorer.Bounds{Actors: 2, Expiries: 1, Check: append(slices.Clone(basicPromises), judge.BoundedWait, judge.Told)}
+
+	// A waiter must try again when Redis has confirmed its subscription, and a lease counts from before its request.
+	lateSubscription = explorer.Bounds{Actors: 2, Expiries: -1, Faults: 1, OnlyFaults: "u", Check: noExpiryWaiting.Check}
+	slowRenewal      = explorer.Bounds{Actors: 1, Expiries: 1, Faults: 1, OnlyFaults: "z", Check: everyPromise.Check}
 )
 
 // Find returns the exercise with that number.

@@ -26,6 +26,13 @@ func (o observer) Record(p *sim.Process, e trace.Event) {
 		o.judge.Resumed(h)
 	case trace.Lost:
 		h.LostOne = true
+	case trace.Delayed:
+		h.LostOne, h.Delayed = true, true
+	case trace.ReplyDelayed:
+		h.Delayed = true
+	case trace.TimedOut, trace.ReplyArrived: // go-redis does not interrupt a command, so the lock can react only now
+		h.Delayed, a.sentLate = true, o.now()
+		o.judge.Resumed(h)
 	case trace.ReplyLost:
 		h.Delayed = h.Delayed || !p.Disconnected() // a client notices a broken connection at once
 	}
@@ -61,6 +68,12 @@ func (o observer) Executed(p *sim.Process, e trace.Event) {
 		h.LostOne = false
 	}
 	o.judge.Executed(h, e)
+}
+
+func (o observer) ExecutedLate(p *sim.Process, e trace.Event) {
+	if o.judge.ExecutedLate(&o.actorOf(p).holder, e) {
+		p.AddToHistory(o.now(), e.Node, "late effect") // the process does not see it, but the judge remembers it
+	}
 }
 
 func (o observer) AwaitsReply(p *sim.Process) func() {

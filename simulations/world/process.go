@@ -20,6 +20,11 @@ func (p *Process) Waits() bool {
 	return waits
 }
 
+// StartsLate reports whether its first request will be late, on the only server of the lock.
+func (p *Process) StartsLate() bool {
+	return p.actor.process.StartsLate() && len(p.actor.process.Clients) == 1
+}
+
 // Inside reports whether it is in the critical section.
 func (p *Process) Inside() bool { return p.actor.holder.Inside }
 

@@ -12,7 +12,7 @@ import (
 // same steps have the same effects in both. A process is represented by its history, because what it does next
 // depends on what it has sent and received, and how long ago.
 type State struct {
-	Shared string   // what the servers hold, and what the judge knows of the lock
+	Shared string   // what the servers hold, the late requests, and what the judge knows of the lock
 	Known  []string // for each process, what only it can know; "" if it has not begun or has crashed
 }
 
@@ -32,6 +32,9 @@ func (s *Steps) State(forgets bool) (state State) {
 		state.Known = append(state.Known, known)
 	}
 	state.Shared = s.judge.State(writers)
+	if late := s.runtime.DescribeLateRequests(); late != "" {
+		state.Shared += mask(late)
+	}
 	for _, n := range s.Redis {
 		keys := strings.Split(mask(n.Dump()), "\n")
 		slices.Sort(keys) // by their masked names

@@ -28,6 +28,9 @@ func (s *Steps) Take(actor, nth int, fault Fault) (taken bool) {
 	return s.actors[actor].process.Take(nth, fault)
 }
 
+// DeliverLate has Redis execute the nth of the requests that their clients have given up (View.LateRequests), from 0.
+func (s *Steps) DeliverLate(nth int) { s.runtime.DeliverLate(nth) }
+
 // Sleep lets time pass until then, or until a goroutine reaches a yield point, a client gives up a command, or the
 // judge has to check a time limit.
 func (s *Steps) Sleep(then time.Duration) {
@@ -53,7 +56,10 @@ func (s *Steps) IgnoreLostReplies() { s.judge.IgnoreLostReplies() }
 // Judge judges the state after a step.
 func (s *Steps) Judge() {
 	s.judge.Step(
-		func(h *judge.Holder) bool { return h.Stopped || len(s.actor(h).process.SchedulableSteps()) > 0 },
+		func(h *judge.Holder) bool {
+			p := s.actor(h).process
+			return h.Stopped || len(p.SchedulableSteps()) > 0 || p.AwaitedReplies() > 0
+		},
 		func(h *judge.Holder) bool { return !s.actor(h).process.InCall() },
 	)
 }
@@ -97,10 +103,10 @@ func (s *Steps) sendRemaining(lease time.Duration) (sent bool) {
 
 func (s *Steps) actor(h *judge.Holder) *Actor { return s.actors[h.Name[0]-'A'] }
 
-// Hesitates reports whether a process has a command to send, and others run first.
+// Hesitates reports whether a process has a command to send, and others run first, or waits for a delayed reply.
 func (s *Steps) Hesitates(h *judge.Holder) bool {
 	a := s.actor(h)
-	return a.process.Began() && a.hasPendingCommand()
+	return a.process.Began() && a.hasPendingCommand() || a.process.AwaitedReplies() > 0 && !h.Inside
 }
 
 // Excuses reports whether a process is paused: no lock can reach it then.

@@ -13,6 +13,8 @@ type View struct {
 	Actors   []ProcessView
 	Owner    *ProcessView  // one of Actors; nil: the lock is free
 	LeaseEnd time.Duration // when the owner loses the lock; 0: never
+
+	LateRequests int // that their clients have given up, and that Redis has not executed yet
 }
 
 // ProcessView is a process in a View.
@@ -22,6 +24,7 @@ type ProcessView struct {
 	Calls   bool     // its program runs
 	Exposed bool     // a command of another process may affect it at once: it waits in Redis, or watches keys
 	Piped   bool     // it has sent its next command already, in a pipeline: no fault can come before it
+	Awaits  int      // replies that are slow, or whose loss the client has not noticed yet
 	Steps   []string // that it can take: commands in order of arrival, then Write
 }
 
@@ -29,11 +32,14 @@ type ProcessView struct {
 const Write = "write"
 
 // Ended reports whether its program has ended.
-func (s ProcessView) Ended() bool { return !s.Calls && !s.Dead && !s.Stopped && len(s.Steps) == 0 }
+func (s ProcessView) Ended() bool {
+	return !s.Calls && !s.Dead && !s.Stopped && len(s.Steps) == 0 && s.Awaits == 0
+}
 
 // View is the current state of the world.
 func (s *Steps) View() View {
 	v := View{Now: s.now(), Actors: make([]ProcessView, 0, len(s.actors)), LeaseEnd: s.judge.LeaseEnd()}
+	v.LateRequests = s.runtime.LateRequests()
 	for _, a := range s.actors {
 		v.Actors = append(v.Actors, a.view())
 	}
@@ -47,6 +53,7 @@ func (s *Steps) View() View {
 
 func (a *Actor) view() ProcessView {
 	seen := ProcessView{Holder: a.holder, Began: a.process.Began(), Calls: a.process.InCall(), Exposed: a.process.Exposed(), Piped: a.process.Pipelining()}
+	seen.Awaits = a.process.AwaitedReplies()
 	for _, step := range a.process.SchedulableSteps() {
 		seen.Steps = append(seen.Steps, step.Point)
 	}

@@ -20,14 +20,22 @@ const (
 	LostReply
 	Pause
 	Failover
+	LateRequest
+	ReadTimeout
+	SlowReply
+	LateSubscription
 
-	allKinds = Failover<<1 - 1
+	allKinds = LateSubscription<<1 - 1
 )
 
-var kindNames = []string{"crash", "lost request", "lost reply", "pause", "failover of Redis"}
+var kindNames = []string{
+	"crash", "lost request", "lost reply", "pause", "failover of Redis",
+	"late request", "read timeout", "slow reply", "late subscription",
+}
 
 var kindOf = map[sim.Fault]Kinds{
 	sim.Crash: Crash, sim.CrashAfter: Crash, sim.LoseRequest: LostRequest, sim.LoseReply: LostReply, sim.PauseAfter: Pause,
+	sim.LateRequest: LateRequest, sim.TimeOut: ReadTimeout, sim.SlowReply: SlowReply, sim.LateSubscription: LateSubscription,
 }
 
 // Unlimited is a number of preemptions that no run reaches.
@@ -46,7 +54,7 @@ type Bounds struct {
 
 // DefaultBounds returns the bounds of a test without options.
 func DefaultBounds() Bounds {
-	return Bounds{Expiries: 1, Kinds: allKinds &^ Failover, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
+	return Bounds{Expiries: 1, Kinds: Crash | LostRequest | LostReply | Pause, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
 }
 
 func (b Bounds) check() error {

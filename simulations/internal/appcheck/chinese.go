@@ -36,6 +36,9 @@ var _ = translate.Add(translate.Table{
 
 	", ":                   "，",
 	"crash":                "崩溃",
+	"late request":         "请求迟到",
+	"slow reply":           "响应缓慢",
+	"late subscription":    "订阅延迟生效",
 	"lost request":         "请求丢失",
 	"lost reply":           "响应丢失",
 	"failover of Redis":    "主从切换",

@@ -29,7 +29,11 @@ func (x *execution) choices() (choices []search.Choice) {
 			choices = append(choices, x.choicesOf(p)...)
 		}
 	}
-	if len(choices) == 0 || slices.ContainsFunc(x.processes, (*process).inPipeline) {
+	canStep := len(choices) > 0
+	for nth := range x.runtime.LateRequests() {
+		choices = append(choices, choice(schedule.Step(schedule.Arrival, nth), 0))
+	}
+	if !canStep || slices.ContainsFunc(x.processes, (*process).inPipeline) {
 		return choices
 	}
 	if x.expiries < x.bounds.Expiries {
@@ -64,7 +68,7 @@ func (x *execution) choicesOf(p *process) (choices []search.Choice) {
 		name := schedule.Step(p.Name, nth)
 		choices = append(choices, choice(name, 0))
 		for _, f := range schedule.Faults {
-			if x.mayInject(kindOf[f.Fault]) && !p.Pipelining() && (!p.Began() || applies(f.Fault, step)) {
+			if x.mayInject(kindOf[f.Fault]) && !p.Pipelining() && (!p.Began() || applies(f.Fault, step) && f.Fault != sim.LateSubscription) {
 				choices = append(choices, choice(name+f.Letter, faultCost))
 			}
 		}
@@ -77,7 +81,12 @@ func (x *execution) mayInject(kind Kinds) bool {
 }
 
 // applies reports whether a fault can happen at a step. A call of Step has neither a request nor a reply.
-func applies(fault sim.Fault, step *sim.Step) bool { return step.IsCommand || fault == sim.Crash }
+func applies(fault sim.Fault, step *sim.Step) bool {
+	if fault == sim.LateRequest {
+		return step.IsCommand && sim.MayBeLate(step.Point) && !step.Process.Exposed()
+	}
+	return step.IsCommand || fault == sim.Crash || fault == sim.LateSubscription
+}
 
 func (p *process) canStep() bool {
 	return !p.Dead() && (p.Paused() || len(p.SchedulableSteps()) > 0)

@@ -131,6 +131,8 @@ func (x *execution) take(step string) {
 		x.prolong()
 	case schedule.Failover:
 		x.failOver(nth + 1)
+	case schedule.Arrival:
+		x.replicate(func() { x.runtime.DeliverLate(nth) })
 	default:
 		x.replicate(func() { x.resume(x.processes[index], nth, fault) })
 	}
@@ -147,9 +149,10 @@ func (x *execution) resume(p *process, nth int, fault sim.Fault) {
 	}
 	x.last, p.delayed = p, false
 	if !p.Began() { // the start and the first step are one, if there is exactly one first step
+		p.Prepare(fault)
 		p.Begin()
 		steps := p.SchedulableSteps()
-		x.redundant = fault != sim.NoFault && (len(steps) != 1 || !applies(fault, steps[0]))
+		x.redundant = fault != sim.NoFault && fault != sim.LateSubscription && (len(steps) != 1 || !applies(fault, steps[0]))
 		if len(steps) != 1 || x.redundant {
 			return
 		}

@@ -19,6 +19,9 @@ func TestOutcomesOfEachKind(t *testing.T) {
 		LostRequest: {healthy, "1: error ok deferred", "1: ok error deferred"},
 		LostReply:   {healthy, "2: error ok deferred", "2: ok error deferred"},
 		Pause:       {healthy},
+		LateRequest: {healthy, "2: error ok deferred", "2: ok error deferred"},
+		ReadTimeout: {healthy, "2: error ok deferred", "2: ok error deferred"},
+		SlowReply:   {healthy},
 		Failover:    {healthy, "1: ok ok deferred", ": ok ok deferred"},
 	} {
 		outcomes := map[string]bool{}

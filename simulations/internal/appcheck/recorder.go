@@ -26,6 +26,8 @@ func (r *recorder) Record(p *sim.Process, e trace.Event) { r.RecordEarlier(r.x.r
 
 func (r *recorder) Executed(p *sim.Process, e trace.Event) { r.Record(p, e) }
 
+func (r *recorder) ExecutedLate(p *sim.Process, e trace.Event) { r.Record(p, e) }
+
 func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
 	if r.x.phase.Load() != running {
 		return

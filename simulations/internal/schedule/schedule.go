@@ -2,8 +2,8 @@
 //
 // "A" lets process A execute its next step. Its first step also starts its program. "A2" is the second of the steps
 // that A could execute, for example while its watchdog has a command as well. A lower-case letter after a step is a
-// fault at that step. "t" lets time pass, "w" prolongs that delay, and "f" is a failover.
-// A number selects one of several possibilities.
+// fault at that step. "t" lets time pass, "w" prolongs that delay, "f" is a failover, and "x" has Redis execute a late
+// request. A number selects one of several possibilities.
 package schedule
 
 import (
@@ -19,6 +19,7 @@ const (
 	Tick     = "t"
 	Wait     = "w"
 	Failover = "f"
+	Arrival  = "x" // of a request with the fault sim.LateRequest
 )
 
 // RetrySuffix follows a schedule that fails only in some runs: it is replayed until it does.
@@ -38,6 +39,10 @@ var Faults = []FaultStep{
 	{"q", sim.LoseRequest, "the request is lost"},
 	{"r", sim.LoseReply, "Redis executes it, but the reply is lost"},
 	{"s", sim.PauseAfter, "Redis executes it, and then the process is paused"},
+	{"l", sim.LateRequest, "the client gives up, and Redis executes the request later"},
+	{"o", sim.TimeOut, "Redis executes it, and the client waits for the lost reply until its read timeout"},
+	{"z", sim.SlowReply, "Redis executes it, but the reply is slow"},
+	{"u", sim.LateSubscription, "the subscriptions of the process take effect late"},
 }
 
 // FaultLetters are the letters of Faults, in the same order.
@@ -48,15 +53,18 @@ var FaultLetters = func() (letters string) {
 	return letters
 }()
 
+// DelayLetters are the letters of the faults that are delays.
+const DelayLetters = "lozu"
+
 // HasFault reports whether a step injects a fault into a process.
 func HasFault(step string) bool { return strings.ContainsAny(step, FaultLetters) }
 
-var stepPattern = regexp.MustCompile(`[A-D]\d*[` + FaultLetters + `]?|[tf]\d*|w`)
+var stepPattern = regexp.MustCompile(`[A-D]\d*[` + FaultLetters + `]?|[tfx]\d*|w`)
 
 // Split returns the steps of a schedule. It skips what is no step.
 func Split(schedule string) []string { return stepPattern.FindAllString(schedule, -1) }
 
-// Step returns the nth step, from 0, of a process, of Tick or of Failover.
+// Step returns the nth step, from 0, of a process, of Tick, of Failover or of Arrival.
 func Step(name string, nth int) string {
 	if nth == 0 {
 		return name
@@ -64,8 +72,8 @@ func Step(name string, nth int) string {
 	return name + strconv.Itoa(nth+1)
 }
 
-// ParseStep returns the index of the process, which of its steps it is, from 0, and the fault. For a Tick or a
-// Failover, only nth is meaningful.
+// ParseStep returns the index of the process, which of its steps it is, from 0, and the fault. For a step that
+// belongs to no process, only nth is meaningful.
 func ParseStep(step string) (process, nth int, fault sim.Fault) {
 	number := 0
 	for _, c := range []byte(step[1:]) {

@@ -19,6 +19,11 @@ const (
 	LoseReply         // the command is executed, and the client times out
 	PauseAfter        // the command is executed, and the process is paused before it receives the reply
 	Resend            // the command is executed, the connection breaks, and the client sends it again
+
+	LateRequest      // the client gets an error, and Redis executes the command at Runtime.DeliverLate
+	TimeOut          // the command is executed, and the client notices the lost reply after its read timeout
+	SlowReply        // the command is executed, and the reply arrives shortly before the read timeout
+	LateSubscription // from now on, the subscriptions of the process take effect late
 )
 
 // network is the connection between a process and all its servers. It stays the same until the driver

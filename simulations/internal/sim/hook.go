@@ -78,6 +78,9 @@ func (r *roundTrip) run(ctx context.Context) error {
 
 	// The fault is chosen now: while Redis blocks the command, the process may take other steps.
 	r.fault = r.process.faultAt(r.process.call.steps)
+	if r.delayRequest(ctx) {
+		return r.timeOut()
+	}
 	r.process.plannedFault = r.fault
 	replied := r.process.rt.Observer.AwaitsReply(r.process)
 	executed, err := r.execute(ctx)
@@ -102,6 +105,12 @@ func (r *roundTrip) run(ctx context.Context) error {
 	if r.replyLost() {
 		return r.timeOut()
 	}
+	if r.process.takeFault(r.fault, TimeOut) {
+		return r.awaitReadTimeout()
+	}
+	if r.process.takeFault(r.fault, SlowReply) {
+		r.awaitSlowReply()
+	}
 	if !r.resent {
 		replied()
 	}
@@ -117,6 +126,7 @@ func (r *roundTrip) yieldBeforeSending(ctx context.Context) *Step {
 	if now := p.rt.Now(); now > since { // Redis may block the command from now on
 		p.AddToHistory(now, r.server.name, "sent")
 	}
+	p.lastCommandSince = since
 	p.rt.Observer.Departs(p, step)
 	return step
 }

@@ -49,6 +49,8 @@ type Recorder interface {
 	Sends(*Process, trace.Event) (answered func())
 	// Executed reports a command with its reply.
 	Executed(*Process, trace.Event)
+	// ExecutedLate is Executed for a command that its client has given up.
+	ExecutedLate(*Process, trace.Event)
 	// NameScript reports the name of a script of which earlier events have only the SHA-1.
 	NameScript(sha, name string)
 	// Endless reports that steps resume without end at one instant. The runtime then ends all processes.

@@ -3,6 +3,7 @@ package sim
 import (
 	"context"
 	"sync/atomic"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -37,6 +38,10 @@ type Process struct {
 	watching         bool         // between WATCH and EXEC or UNWATCH
 	watches          []watch      // since then, without those whose keys have been written
 	disconnectedFrom string       // the arguments of the last command, if the connection broke before its reply
+
+	lastCommandSince time.Duration // when the process was ready to send the command that it has sent last
+	awaited          atomic.Int32  // see AwaitedReplies
+	startsLate       bool          // see StartsLate
 
 	history           []observation
 	messagesRead      []int  // how many of each server's are in history

@@ -12,7 +12,7 @@
 // # Where to start
 //
 // Read hook.go first: it takes one command to Redis and back. Then scheduler.go and run_token.go (who runs), process.go,
-// take.go (one chosen step), faults.go and end.go.
+// take.go (one chosen step), faults.go, delays.go, late_request.go and end.go.
 package sim
 
 import (
@@ -52,6 +52,7 @@ type Runtime struct {
 	FaultInjected bool // whether a call had so many steps
 
 	servers []*server
+	late    []*roundTrip // requests that are still on their way, oldest first
 
 	mu      sync.Mutex
 	pending []*Step       // goroutines at yield points, in order of arrival

@@ -14,12 +14,15 @@ import (
 type Subscription struct {
 	At      time.Time
 	Command []string // "subscribe", "channel"; nil: the client has closed the connection of a subscription
+	Delayed bool     // the command has only been sent: it is listed again when it takes effect
 }
 
 // messenger is a Redis that knows what go-redis does not show to a hook. A real server does not tell.
 type messenger interface {
 	// Subscriptions are those that a client of Connect has sent or ended, in order.
 	Subscriptions(client redis.UniversalClient) []Subscription
+	// DelaySubscriptions makes the subscriptions of such a client take effect d after it has sent them.
+	DelaySubscriptions(client redis.UniversalClient, d time.Duration)
 	// TakePublished returns the PUBLISH commands that scripts have called since the last time.
 	TakePublished() []trace.Command
 }
@@ -50,6 +53,9 @@ func (rt *Runtime) recordSubscriptions(commandInFlight bool) {
 					event.Kind, event.Command = trace.Subscribed, rt.labelCommand(s.Command[0], s.Command[1:])
 				} else if !p.continuesToWait() {
 					continue
+				}
+				if s.Delayed {
+					event.Command.Reply.Text = string(trace.Delayed)
 				}
 				all = append(all, subscription{at, p, event})
 			}

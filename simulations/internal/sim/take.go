@@ -19,6 +19,21 @@ func (p *Process) Begin() {
 	}
 }
 
+// Prepare is for the faults that affect a program from its start. It does nothing if the program has begun.
+func (p *Process) Prepare(fault Fault) {
+	switch {
+	case p.Began():
+	case fault == LateRequest:
+		p.startsLate = true
+		p.AddToHistory(p.rt.Now(), "", "starts late")
+	case fault == LateSubscription:
+		p.delaySubscriptions()
+	}
+}
+
+// StartsLate reports whether the first request of the program has the fault LateRequest.
+func (p *Process) StartsLate() bool { return p.startsLate }
+
 // Take resumes the process at the nth of its SchedulableSteps, from 0, with a fault at this step. If the process has
 // not begun, this starts its program as well. If it is paused, it only resumes. taken is false if there is no such step.
 func (p *Process) Take(nth int, fault Fault) (taken bool) {
@@ -26,14 +41,15 @@ func (p *Process) Take(nth int, fault Fault) (taken bool) {
 		p.Resume()
 		return true
 	}
+	p.Prepare(fault)
 	p.Begin()
 	rt, steps := p.rt, p.SchedulableSteps()
 	if len(steps) <= nth {
-		return false
+		return fault == LateSubscription // the process may wait for the confirmation
 	}
 	rt.FaultStep = p.call.steps + 1
 	switch fault {
-	case NoFault:
+	case NoFault, LateSubscription:
 	case Crash:
 		rt.Observer.CrashesAtStep(p, Crash)
 		p.Kill()

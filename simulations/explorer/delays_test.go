@@ -1,0 +1,115 @@
+package explorer
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/toy"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
+)
+
+func TestTimelinesOfTheDelays(t *testing.T) {
+	for _, test := range []struct {
+		stage    int
+		schedule string
+		events   []string // in this order, among others
+	}{
+		{3, "AlxA", []string{"0s A TryLock: no reply", "0s A late request arrives", "0s A SET NX PX 10s GET -> A's"}},
+		{4, "AlAAAx", []string{"0s A lock.lua -> delayed", "0s A unlock.lua -> 1", "0s A late request arrives", "0s A lock.lua -> 0"}},
+		{4, "AAAlAcx", []string{"0s A unlock.lua -> delayed", "0s A crashes", "0s A unlock.lua -> 1"}},
+		{4, "AoBBt", []string{"0s A lock.lua -> 0", "0s A : reply lost", "5s A : read timeout"}},
+		{5, "ABBtAzt", []string{"3.333s A extend.lua -> 1", "3.333s A : reply delayed", "7.333s A : reply arrives"}},
+		{4, "ABuAA", []string{"0s B SUBSCRIBE -> delayed", "0s A unlock.lua -> 1", "0.01s B SUBSCRIBE"}},
+	} {
+		report := Replay(t, simulations.Stages()[test.stage-1], Bounds{}, test.schedule)
+		require.NotEqual(t, verdict.Broken, report.Verdict, "%s\n%s", test.schedule, report)
+		missing := test.events
+		for _, e := range report.Trace {
+			if len(missing) > 0 && missing[0] == trace.Seconds(e.At)+" "+e.Actor+" "+drawing.Words(e) {
+				missing = missing[1:]
+			}
+		}
+		require.Empty(t, missing, "%s\n%s", test.schedule, report)
+	}
+}
+
+func TestDelaysAreOfferedOnlyWhereTheyMatter(t *testing.T) {
+	for _, test := range []struct {
+		stage          int
+		schedule, want string
+	}{
+		{2, "", "Al Bl"},
+		{2, "AA", "Bl"}, // A's next command is GET
+		{2, "AAA", "Al Bl"},
+		{4, "", "Al Ao Bl Bo"},
+		{4, "A", "Bl Bo Bu"},
+		{5, "ABBt", "Al Ao Az"},
+	} {
+		at, err := ReplayPosition(t, simulations.Stages()[test.stage-1], Bounds{Faults: 1, OnlyFaults: schedule.DelayLetters}, test.schedule)
+		require.NoError(t, err)
+		var delays []string
+		for _, step := range at.Steps {
+			if schedule.HasFault(step) {
+				delays = append(delays, step)
+			}
+		}
+		require.Equal(t, test.want, strings.Join(delays, " "), "stage %d after %q", test.stage, test.schedule)
+	}
+}
+
+// The key of a late request is excused only if it expires within one TTL.
+func TestKeyOfALateRequestMustExpire(t *testing.T) {
+	for lease, want := range map[time.Duration]verdict.Verdict{ttl: verdict.Holds, 2 * ttl: verdict.Broken, 0: verdict.Broken} {
+		subject := toy.Locker{Take: func(ctx context.Context, l *toy.Locker, _ time.Duration) (bool, error) {
+			return l.Client.SetNX(ctx, l.Key, l.Token, lease).Result()
+		}}.Subject()
+		report := Replay(t, subject, Bounds{Check: []judge.Invariant{judge.NoOrphan, judge.Honest}}, "AlxA")
+		require.Equal(t, want == verdict.Broken, report.Verdict == verdict.Broken, "%s\n%s", lease, report)
+	}
+}
+
+func TestStagesHoldWithDelays(t *testing.T) {
+	stages := simulations.Stages()[2:]
+	if testing.Short() {
+		stages = stages[:1]
+	}
+	for _, stage := range stages {
+		report := Explore(t, stage, Bounds{Faults: 1, OnlyFaults: schedule.DelayLetters})
+		require.Equal(t, verdict.Holds, report.Verdict, "%s: %s\n%s", stage.Name, report.Schedule, report)
+	}
+}
+
+// With all faults together, most locks have too many schedules for TestReductionsHideNoViolation.
+func TestReductionsWithDelays(t *testing.T) {
+	subjects, maxSchedules := simulations.Stages()[1:], 500
+	if testing.Short() {
+		subjects, maxSchedules = subjects[2:3], 60
+	} else {
+		for n := range 6 {
+			subjects = append(subjects, toy.Random(n))
+		}
+	}
+	for _, letter := range strings.Split(schedule.DelayLetters, "") {
+		compared := 0
+		for _, subject := range subjects {
+			for _, bounds := range []Bounds{{Expiries: -1, Faults: 1}, {Actors: 1, Faults: 1}, {Actors: 1, Expiries: -1, Faults: 2}} {
+				if bounds.OnlyFaults = letter; letter == "l" && bounds.Faults > 1 {
+					bounds.OnlyFaults = "lq" // their states merge when the late request has had no effect
+				}
+				if sameWithoutReductions(t, subject, bounds, maxSchedules) {
+					compared++
+				}
+			}
+		}
+		require.GreaterOrEqual(t, compared, len(subjects), letter)
+	}
+}
