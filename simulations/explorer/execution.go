@@ -30,7 +30,8 @@ type execution struct {
 }
 
 func newExecution(w *world.World, lock preflight.Result, bounds Bounds) *execution {
-	x := &execution{Steps: w.ByStep(program), bounds: bounds, lock: lock, countsReplies: w.Counts}
+	steps := w.ByStep(func(p *world.Process) { program(p, lock) })
+	x := &execution{Steps: steps, bounds: bounds, lock: lock, countsReplies: w.Counts}
 	if bounds.OnlyCrashes {
 		x.IgnoreLostReplies()
 	}

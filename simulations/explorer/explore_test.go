@@ -48,7 +48,8 @@ func TestExploreHolds(t *testing.T) {
 	}{
 		{3, Bounds{}, 44},
 		{3, Bounds{Actors: 3, Expiries: 2}, 6018},
-		{3, Bounds{Faults: 1}, 992},
+		{3, Bounds{Faults: 1}, 2568},
+		{3, Bounds{Faults: 1, OnlyFaults: "ckqrs"}, 992},
 		{4, Bounds{}, 154},
 		{5, Bounds{}, 1388},
 	} {

@@ -142,7 +142,7 @@ var mutants = []mutant{
 	{"a late request shortens the next lease", 5, judge.OwnerOnly, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"lock.lua", "if not owner or redis.call('PTTL', KEYS[1]) < tonumber(ARGV[2]) then", "if true then"},
 	}},
-	{"a renewal counts from its reply", 5, judge.Told, explorer.Bounds{Actors: 1, Faults: 1, OnlyFaults: "z"}, []edit{
+	{"a renewal counts from its reply", 5, judge.Told, explorer.Bounds{Faults: 1, OnlyFaults: "z"}, []edit{
 		{"renew.go", "lease.grant(reply.sent)", "lease.grant(time.Now())"},
 	}},
 	{"the receipt counts once", 5, judge.Honest, explorer.Bounds{Expiries: -1, Faults: 1, Check: []judge.Invariant{judge.Honest}}, []edit{

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/world"
 )
 
@@ -18,8 +19,8 @@ const (
 // program is what each process does: it acquires the lock, and waits for it if it can; it writes, which
 // is its work; it releases the lock. After an error other than a timeout, it does not know who owns the
 // lock. Then it tries once more, and after a second error it unlocks.
-func program(p *world.Process) {
-	err := firstAttempt(p)
+func program(p *world.Process, lock preflight.Result) {
+	err := firstAttempt(p, lock)
 	if uncertain(err) {
 		err = acquire(p)
 	}
@@ -32,10 +33,10 @@ func program(p *world.Process) {
 	}
 }
 
-// firstAttempt asks for a shorter lease if its request will be late. Only then can that request shorten the lease of
-// the next attempt.
-func firstAttempt(p *world.Process) error {
-	if p.StartsLate() {
+// firstAttempt asks for a shorter lease if its request will be late, because only then can that request shorten the
+// lease of the next attempt. This is tried for locks with a watchdog, whose holders rely on keeping their lease.
+func firstAttempt(p *world.Process, lock preflight.Result) error {
+	if lock.Renews && p.StartsLate() {
 		return p.TryLock(shortTTL)
 	}
 	return acquire(p)

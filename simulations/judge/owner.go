@@ -55,7 +55,7 @@ func (j *Judge) judgeChange(n *node, change keyChange, owner, by *Holder) {
 	case leaseChanged:
 		j.violate(OwnerOnly, trace.LeaseChanged, owner, j.ownerSince(owner), "%s changed the lease of the lock that %s holds", by.Name, owner.Name)
 	case expired:
-		if lease := j.clock() - owner.Acquired; owner.Inside && lease < owner.TTL-time.Second {
+		if lease := j.clock() - owner.Acquired; owner.Inside && lease < owner.TTL-time.Second && j.lateEpoch != j.epoch {
 			j.violate(OwnerOnly, trace.ShortLease, owner, j.ownerSince(owner), "the lease of %s has ended after %s, although its TTL was %s", owner.Name, trace.Seconds(lease), trace.Seconds(owner.TTL))
 		}
 	case released:

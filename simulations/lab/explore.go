@@ -95,7 +95,7 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 		text += drawing.Fill(markdown.Width-4, translate.Text(notPromisedHalf))
 	}
 	if bounds.Faults == 0 {
-		text += "\nnot tried: a crash, a lost request, a lost reply, a pause (FAULTS=1)\n"
+		text += "\nnot tried: a crash, a lost request, a lost reply, a pause, a delay (FAULTS=1)\n"
 	}
 	return text + "\n" + drawing.Fill(markdown.Width-2, translate.Text(limits))
 }

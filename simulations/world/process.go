@@ -20,9 +20,15 @@ func (p *Process) Waits() bool {
 	return waits
 }
 
-// StartsLate reports whether its first request will be late, on the only server of the lock.
+// StartsLate reports whether its first request will be late, on the only server of the lock. A program that
+// has learned this may act differently, so it becomes part of the history.
 func (p *Process) StartsLate() bool {
-	return p.actor.process.StartsLate() && len(p.actor.process.Clients) == 1
+	process := p.actor.process
+	if !process.StartsLate() || len(process.Clients) > 1 {
+		return false
+	}
+	process.AddToHistory(p.actor.world.now(), "", "starts late")
+	return true
 }
 
 // Inside reports whether it is in the critical section.

@@ -25,7 +25,6 @@ func (p *Process) Prepare(fault Fault) {
 	case p.Began():
 	case fault == LateRequest:
 		p.startsLate = true
-		p.AddToHistory(p.rt.Now(), "", "starts late")
 	case fault == LateSubscription:
 		p.delaySubscriptions()
 	}
