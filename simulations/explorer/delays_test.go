@@ -28,6 +28,7 @@ func TestTimelinesOfTheDelays(t *testing.T) {
 		{4, "AAAlAcx", []string{"0s A unlock.lua -> delayed", "0s A crashes", "0s A unlock.lua -> 1"}},
 		{4, "AoBBt", []string{"0s A lock.lua -> 0", "0s A : reply lost", "5s A : read timeout"}},
 		{5, "ABBtAzt", []string{"3.333s A extend.lua -> 1", "3.333s A : reply delayed", "7.333s A : reply arrives"}},
+		{5, "AAz", []string{"3.333s A extend.lua -> 1", "3.333s A : reply delayed"}},
 		{4, "ABuAA", []string{"0s B SUBSCRIBE -> delayed", "0s A unlock.lua -> 1", "0.01s B SUBSCRIBE"}},
 	} {
 		report := Replay(t, simulations.Stages()[test.stage-1], Bounds{}, test.schedule)
@@ -52,6 +53,8 @@ func TestDelaysAreOfferedOnlyWhereTheyMatter(t *testing.T) {
 		{2, "AAA", "Al Bl"},
 		{4, "", "Al Ao Bl Bo"},
 		{4, "A", "Bl Bo Bu"},
+		{5, "A", "Az Bl Bo Bu"},
+		{5, "ABB", ""},
 		{5, "ABBt", "Al Ao Az"},
 	} {
 		at, err := ReplayPosition(t, simulations.Stages()[test.stage-1], Bounds{Faults: 1, OnlyFaults: schedule.DelayLetters}, test.schedule)
@@ -66,14 +69,34 @@ func TestDelaysAreOfferedOnlyWhereTheyMatter(t *testing.T) {
 	}
 }
 
+// Redis executes a late pipeline or transaction as a whole, and the timeline shows all of it.
+func TestLatePipelinesAndTransactions(t *testing.T) {
+	for _, transaction := range []bool{false, true} {
+		subject := toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
+			commands := l.Client.Pipeline()
+			if transaction {
+				commands = l.Client.TxPipeline()
+			}
+			taken := commands.SetNX(ctx, l.Key, l.Token, 0)
+			commands.ExpireNX(ctx, l.Key, ttl)
+			_, err := commands.Exec(ctx)
+			return taken.Val(), err
+		}}.Subject()
+		report := Replay(t, subject, Bounds{Check: []judge.Invariant{judge.NoOrphan}}, "Alx")
+		require.NotEqual(t, verdict.Broken, report.Verdict, "\n%s", report)
+		last := report.Trace[len(report.Trace)-1]
+		require.Equal(t, []any{"A", ttl}, []any{last.Owner, last.Ends}, "\n%s", report)
+	}
+}
+
 // The key of a late request is excused only if it expires within one TTL.
 func TestKeyOfALateRequestMustExpire(t *testing.T) {
-	for lease, want := range map[time.Duration]verdict.Verdict{ttl: verdict.Holds, 2 * ttl: verdict.Broken, 0: verdict.Broken} {
+	for lease, breaks := range map[time.Duration]bool{ttl: false, 2 * ttl: true, 0: true} {
 		subject := toy.Locker{Take: func(ctx context.Context, l *toy.Locker, _ time.Duration) (bool, error) {
 			return l.Client.SetNX(ctx, l.Key, l.Token, lease).Result()
 		}}.Subject()
 		report := Replay(t, subject, Bounds{Check: []judge.Invariant{judge.NoOrphan, judge.Honest}}, "AlxA")
-		require.Equal(t, want == verdict.Broken, report.Verdict == verdict.Broken, "%s\n%s", lease, report)
+		require.Equal(t, breaks, report.Verdict == verdict.Broken, "%s\n%s", lease, report)
 	}
 }
 
@@ -88,9 +111,19 @@ func TestStagesHoldWithDelays(t *testing.T) {
 	}
 }
 
+// If a state lacks something that a late request depends on, equal states have different successors.
+func TestLateRequestsLeadToTheExpectedStates(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	e := newExplorer(t, simulations.Stages()[2], Bounds{Faults: 2}, reduced)
+	require.Equal(t, verdict.Holds, e.explore(t, nil).Verdict)
+	require.True(t, e.cacheTransitions, "a path has led to another state than expected")
+}
+
 // With all faults together, most locks have too many schedules for TestReductionsHideNoViolation.
 func TestReductionsWithDelays(t *testing.T) {
-	subjects, maxSchedules := simulations.Stages()[1:], 500
+	subjects, maxSchedules := simulations.Stages()[1:], 300
 	if testing.Short() {
 		subjects, maxSchedules = subjects[2:3], 60
 	} else {

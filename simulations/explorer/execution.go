@@ -158,9 +158,7 @@ func (x *execution) step(step string) {
 		x.DeliverLate(nth)
 	default:
 		x.lastProcess = x.view.Actors[process].Name
-		if x.Take(process, nth, fault) && fault != world.NoFault {
-			x.faultsUsed++
-		}
+		x.take(process, nth, fault)
 	}
 	x.limitLength(before)
 	since := x.view.Now

@@ -10,7 +10,7 @@ import (
 
 // faultsAt returns the letters of the faults that are enabled at a step of a process.
 func (x *execution) faultsAt(a world.ProcessView, step string) (letters []string) {
-	if x.faultsUsed >= x.bounds.Faults || step == world.Write || a.Piped {
+	if x.faultsUsed >= x.bounds.Faults || a.Piped {
 		return nil
 	}
 	for _, f := range schedule.Faults {
@@ -28,6 +28,9 @@ func (b Bounds) allows(f FaultStep) bool {
 // makesDifference tells whether a fault can lead to other runs than the simpler faults do. It may only use the parts
 // of the view that state.worldView restores.
 func (x *execution) makesDifference(fault sim.Fault, a world.ProcessView, step string) bool {
+	if step == world.Write { // see slowRenewal
+		return fault == sim.SlowReply && x.renews(&a) && len(a.Steps) == 1 && x.view.Now-a.Entered < work && !x.hasRival(a)
+	}
 	switch fault {
 	case sim.LateRequest:
 		return sim.MayBeLate(step) && !a.Exposed
@@ -36,9 +39,36 @@ func (x *execution) makesDifference(fault sim.Fault, a world.ProcessView, step s
 	case sim.SlowReply: // outside the critical section, the process waits for the reply as if it were paused
 		return a.Inside
 	case sim.LateSubscription: // it lasts for the whole program, and matters only if the process has to wait
-		return x.lock.Waits && notStarted(a) && x.any(func(other world.ProcessView) bool { return other.Began && other.Calls && !other.Dead })
+		return x.lock.Waits && notStarted(a) && x.hasRival(a)
 	}
 	return true
+}
+
+// hasRival tells whether the program of another process has started, and not ended.
+func (x *execution) hasRival(a world.ProcessView) bool {
+	return x.any(func(other world.ProcessView) bool {
+		return other.Name != a.Name && other.Began && other.Calls && !other.Dead
+	})
+}
+
+// take executes the nth step of a process, and counts its fault.
+func (x *execution) take(process, nth int, fault sim.Fault) {
+	if fault == sim.SlowReply && x.view.Actors[process].Steps[nth] == world.Write {
+		x.slowRenewal(process)
+		x.faultsUsed++
+	} else if x.Take(process, nth, fault) && fault != sim.NoFault {
+		x.faultsUsed++
+	}
+}
+
+// slowRenewal lets a holder work until its next renewal, and delays the reply. Ticks alone may not lead there: if the
+// waiters poll, the time for the work is over just before the first renewal.
+func (x *execution) slowRenewal(process int) {
+	x.lastProcess = ""
+	x.advance(false)
+	if a := x.view.Actors[process]; x.Broken() == nil && a.Inside && a.Steps[0] != world.Write {
+		x.Take(process, 0, sim.SlowReply)
+	}
 }
 
 // arrivals returns a step for each late request.

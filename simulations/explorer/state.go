@@ -61,7 +61,7 @@ func (x *execution) state(violated []judge.Invariant) state {
 		if owns {
 			s.owner = int8(i)
 		}
-		s.public[i] = x.publicState(a, owns)
+		s.public[i] = x.publicState(a, owns || a.Late) // a late request can make it the owner, even after its end
 		if now.Known[i] != "" {
 			s.history[i] = digestOf([]byte(now.Known[i]))
 		}

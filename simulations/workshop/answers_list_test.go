@@ -156,7 +156,7 @@ var answers = []answer{
 	{exercise: 5, name: "a lease that starts at the reply", breaks: "partition", edits: append(slices.Clone(watchdog),
 		edit{"token, sent := rand.Text(), time.Now()", "token := rand.Text()"}, edit{"ttl, sent))", "ttl, time.Now()))"},
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
-	{exercise: 5, name: "a renewal that counts from its reply", breaks: "every interleaving of 2 processes, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "a renewal that counts from its reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
 	{exercise: 5, name: "a watchdog that is never stopped", crash: "The lock leaves a goroutine behind, started at lock.go:", edits: append(slices.Clone(watchdog),
 		edit{"\tw.cancel(ErrNotHeld)\n\t<-w.ended\n", ""}, edit{"case extended == 0:", "case extended < 0:"})},

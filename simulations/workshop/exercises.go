@@ -140,7 +140,7 @@ var (
 
 	// A waiter must try again when Redis has confirmed its subscription, and a lease counts from before its request.
 	lateSubscription = explorer.Bounds{Actors: 2, Expiries: -1, Faults: 1, OnlyFaults: "u", Check: noExpiryWaiting.Check}
-	slowRenewal      = explorer.Bounds{Actors: 2, Expiries: 1, Faults: 1, OnlyFaults: "z", Check: everyPromise.Check}
+	slowRenewal      = explorer.Bounds{Actors: 1, Expiries: 1, Faults: 1, OnlyFaults: "z", Check: everyPromise.Check}
 )
 
 // Find returns the exercise with that number.

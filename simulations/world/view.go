@@ -24,6 +24,7 @@ type ProcessView struct {
 	Calls   bool     // its program runs
 	Exposed bool     // a command of another process may affect it at once: it waits in Redis, or watches keys
 	Piped   bool     // it has sent its next command already, in a pipeline: no fault can come before it
+	Late    bool     // one of its requests is late
 	Awaits  int      // replies that are slow, or whose loss the client has not noticed yet
 	Steps   []string // that it can take: commands in order of arrival, then Write
 }
@@ -53,7 +54,7 @@ func (s *Steps) View() View {
 
 func (a *Actor) view() ProcessView {
 	seen := ProcessView{Holder: a.holder, Began: a.process.Began(), Calls: a.process.InCall(), Exposed: a.process.Exposed(), Piped: a.process.Pipelining()}
-	seen.Awaits = a.process.AwaitedReplies()
+	seen.Awaits, seen.Late = a.process.AwaitedReplies(), a.process.HasLateRequest()
 	for _, step := range a.process.SchedulableSteps() {
 		seen.Steps = append(seen.Steps, step.Point)
 	}

@@ -113,7 +113,7 @@ func writeObservations(text *strings.Builder, history []observation, now time.Du
 // the program has ended, a server counts only if a command to it is pending: the process has nothing else left.
 func (p *Process) historyByServer() []observation {
 	history := slices.Clone(p.history)
-	if !p.InCall() {
+	if !p.InCall() && p.AwaitedReplies() == 0 {
 		pending := map[string]bool{}
 		for _, step := range p.SchedulableSteps() {
 			pending[step.token.server] = true

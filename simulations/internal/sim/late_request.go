@@ -16,15 +16,20 @@ import (
 // A late request is still on its way when its connection breaks, for example in a proxy. For the process it is a lost
 // request. Redis executes it when the driver calls DeliverLate, even if the process has ended by then.
 
-// neverLate has the commands that leave nothing behind, and those that block: Redis ends them with their connection.
-var neverLate = strings.Fields(`
+// withoutEffect has the commands that leave nothing behind.
+var withoutEffect = strings.Fields(`
 	get mget exists type ttl pttl expiretime pexpiretime strlen time keys scan watch unwatch script pubsub info
 	hget hmget hgetall hexists hlen hkeys hvals llen lindex lpos lrange scard sismember smembers
-	zcard zcount zrange zrangebyscore zrank zscore xlen xrange
+	zcard zcount zrange zrangebyscore zrank zscore xlen xrange`)
+
+// blocking has the commands that Redis may block. It ends them when their connection breaks.
+var blocking = strings.Fields(`
 	blpop brpop blmove blmpop brpoplpush bzpopmin bzpopmax bzmpop xread xreadgroup wait waitaof`)
 
 // MayBeLate reports whether the fault LateRequest differs from LoseRequest for the command of this name.
-func MayBeLate(command string) bool { return !slices.Contains(neverLate, command) }
+func MayBeLate(command string) bool {
+	return !slices.Contains(withoutEffect, command) && !slices.Contains(blocking, command)
+}
 
 // delayRequest injects the fault LateRequest, if it is due, and reports whether the client gets an error. After WATCH
 // the request is only lost, because no other connection could execute it.
@@ -57,8 +62,7 @@ func (r *roundTrip) delayRequest(ctx context.Context) bool {
 	return true
 }
 
-// blocks reports whether a command has a time limit of its own, for which Redis may block it.
-func blocks(cmd redis.Cmder) bool { return ReadTimeoutOf(cmd) != DefaultReadTimeout }
+func blocks(cmd redis.Cmder) bool { return slices.Contains(blocking, cmd.Name()) }
 
 // needsScriptText reports whether the server lacks the script of an EVALSHA. Then the EVAL after it is late.
 func (r *roundTrip) needsScriptText(ctx context.Context) bool {
@@ -92,7 +96,12 @@ func bySHA(cmd redis.Cmder) (name, arg string) {
 // LateRequests counts the requests that DeliverLate can deliver.
 func (rt *Runtime) LateRequests() int { return len(rt.late) }
 
-// DescribeLateRequests returns these requests as text, for the state of a run.
+// HasLateRequest reports whether one of these requests is from the process.
+func (p *Process) HasLateRequest() bool {
+	return slices.ContainsFunc(p.rt.late, func(r *roundTrip) bool { return r.process == p })
+}
+
+// DescribeLateRequests returns the late requests as text, for the state of a run.
 func (rt *Runtime) DescribeLateRequests() string {
 	var text strings.Builder
 	for _, r := range rt.late {
