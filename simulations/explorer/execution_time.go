@@ -35,7 +35,7 @@ func (x *execution) timeMayPass() bool {
 	switch owner := x.view.Owner; {
 	case x.any(func(a world.ProcessView) bool { return a.Piped && canStep(a) }):
 		return false
-	case owner == nil && x.any(blocked):
+	case owner == nil && x.any(sleeps):
 		return true // the lock is free, and a waiter will try again
 	case owner == nil:
 		return mayExpire && x.any(func(a world.ProcessView) bool { return a.Waits && !a.Stopped })
@@ -117,6 +117,9 @@ func canStep(a world.ProcessView) bool { return !a.Dead && (a.Stopped || len(a.S
 
 // blocked tells whether the process continues only after some time, or when another process wakes it.
 func blocked(a world.ProcessView) bool { return (a.Calls || a.Awaits > 0) && !a.Dead && !canStep(a) }
+
+// sleeps is blocked, but not for a reply: that wait is no reason for the other processes to be slow.
+func sleeps(a world.ProcessView) bool { return blocked(a) && a.Awaits == 0 }
 
 // delayedByTime tells whether time that passes now delays a step of the process. The work of a holder with a
 // watchdog may take some time while another program runs. If processes cannot wait for the lock, the

@@ -165,7 +165,7 @@ func TestReplayWaiterPausedBeforeAReply(t *testing.T) {
 func TestCheckSchedule(t *testing.T) {
 	require.NoError(t, checkSchedule("AAqtA2BsD"))
 	require.Equal(t, "A Aq t A2 Bs D", strings.Join(schedule.Split("AAqtA2BsD"), " "))
-	for _, invalid := range []string{"E", "Ax", "a", "A B", "tt1", "AAA…"} {
+	for _, invalid := range []string{"E", "Ay", "xl", "a", "A B", "tt1", "AAA…"} {
 		require.ErrorContains(t, checkSchedule(invalid), invalid)
 	}
 }
