@@ -64,7 +64,9 @@ func TestEveryLevelIsWonWithItsPar(t *testing.T) {
 		g := newGame(t, level)
 		firstCommand := []string{}
 		if win := g.shortestWin(g.current); win.Verdict != verdict.Broken {
-			all := explorer.Explore(t, lock, g.Bounds)
+			bounds := g.Bounds
+			bounds.OnlyFaults = faultLetters
+			all := explorer.Explore(t, lock, bounds)
 			require.Equal(t, verdict.Holds, all.Verdict, "%s: the game says that it cannot be won", lock.Name)
 			require.Equal(t, all.Schedules, win.Schedules, "%s: all schedules were tried", lock.Name)
 			require.Contains(t, g.screen(g.current), "cannot be won", lock.Name)

@@ -65,7 +65,7 @@ func TestWarnOfDuration(t *testing.T) {
 }
 
 func TestErrorShortensALongSchedule(t *testing.T) {
-	for _, schedule := range []string{strings.Repeat("A", 5000), strings.Repeat("x", 5000)} {
+	for _, schedule := range []string{strings.Repeat("A", 5000), strings.Repeat("y", 5000)} {
 		err := newLab(t).Run([]string{"replay", "2", schedule}, false)
 		require.ErrorContains(t, err, strings.Repeat(schedule[:1], 40)+"…")
 		require.Less(t, len(err.Error()), 200)
