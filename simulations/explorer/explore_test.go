@@ -48,7 +48,8 @@ func TestExploreHolds(t *testing.T) {
 	}{
 		{3, Bounds{}, 44},
 		{3, Bounds{Actors: 3, Expiries: 2}, 6018},
-		{3, Bounds{Faults: 1}, 992},
+		{3, Bounds{Faults: 1}, 2568},
+		{3, Bounds{Faults: 1, OnlyFaults: "ckqrs"}, 992},
 		{4, Bounds{}, 154},
 		{5, Bounds{}, 1388},
 	} {
@@ -164,7 +165,7 @@ func TestReplayWaiterPausedBeforeAReply(t *testing.T) {
 func TestCheckSchedule(t *testing.T) {
 	require.NoError(t, checkSchedule("AAqtA2BsD"))
 	require.Equal(t, "A Aq t A2 Bs D", strings.Join(schedule.Split("AAqtA2BsD"), " "))
-	for _, invalid := range []string{"E", "Ax", "a", "A B", "tt1", "AAA…"} {
+	for _, invalid := range []string{"E", "Ay", "xl", "a", "A B", "tt1", "AAA…"} {
 		require.ErrorContains(t, checkSchedule(invalid), invalid)
 	}
 }

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"time"
 
+	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/world"
 )
 
 const (
 	ttl       = world.TTL
+	shortTTL  = 2 * time.Second // it ends before the first renewal of a lease of ttl
 	waitLimit = 15 * time.Second
 	work      = 3 * time.Second // a holder may work for so long without an expiry: one renewal
 )
@@ -17,8 +19,8 @@ const (
 // program is what each process does: it acquires the lock, and waits for it if it can; it writes, which
 // is its work; it releases the lock. After an error other than a timeout, it does not know who owns the
 // lock. Then it tries once more, and after a second error it unlocks.
-func program(p *world.Process) {
-	err := acquire(p)
+func program(p *world.Process, lock preflight.Result) {
+	err := firstAttempt(p, lock)
 	if uncertain(err) {
 		err = acquire(p)
 	}
@@ -29,6 +31,15 @@ func program(p *world.Process) {
 	if uncertain(p.Unlock()) {
 		_ = p.Unlock()
 	}
+}
+
+// firstAttempt asks for a shorter lease if its request will be late, because only then can that request shorten the
+// lease of the next attempt. This is tried for locks with a watchdog, whose holders rely on keeping their lease.
+func firstAttempt(p *world.Process, lock preflight.Result) error {
+	if lock.Renews && p.StartsLate() {
+		return p.TryLock(shortTTL)
+	}
+	return acquire(p)
 }
 
 func acquire(p *world.Process) error {

@@ -20,6 +20,17 @@ func (p *Process) Waits() bool {
 	return waits
 }
 
+// StartsLate reports whether its first request will be late, on the only server of the lock. A program that
+// has learned this may act differently, so it becomes part of the history.
+func (p *Process) StartsLate() bool {
+	process := p.actor.process
+	if !process.StartsLate() || len(process.Clients) > 1 {
+		return false
+	}
+	process.AddToHistory(p.actor.world.now(), "", "starts late")
+	return true
+}
+
 // Inside reports whether it is in the critical section.
 func (p *Process) Inside() bool { return p.actor.holder.Inside }
 
