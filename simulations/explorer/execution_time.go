@@ -58,7 +58,7 @@ func (x *execution) passTime() {
 // processes are slow, until another step is enabled or the wait for a reply ends. It returns false in these cases.
 func (x *execution) advance(slow bool) (expired bool) {
 	steps, owner, awaited := x.countSteps(), x.owner(), x.countAwaited()
-	latest := min(x.view.Now+time.Minute, x.nextWaitEnd())
+	latest := min(x.view.Now+x.Stretched(time.Minute), x.nextWaitEnd())
 	for {
 		end := latest // a watchdog without a lease may send and give up commands for ever
 		if x.view.LeaseEnd > 0 {
@@ -128,7 +128,7 @@ func (x *execution) delayedByTime(a world.ProcessView) bool {
 	switch {
 	case a.Stopped || !canStep(a) || notStarted(a) && !x.lock.Waits:
 		return false
-	case a.Steps[0] != world.Write || !x.lock.Renews || x.view.Now-a.Entered >= work:
+	case a.Steps[0] != world.Write || !x.lock.Renews || x.view.Now-a.Entered >= x.work:
 		return true
 	}
 	return x.lock.Waits && x.alone(a)

@@ -6,7 +6,7 @@ import "time"
 // also changed by package world, which calls the lock. The scheduler neither reads nor writes them.
 type Holder struct {
 	Name string
-	TTL  time.Duration // of the last call of TryLock or Lock
+	TTL  time.Duration // the lease for the last call of TryLock or Lock
 
 	Inside  bool          // in the critical section: from its lock's success until Unlock, a reported loss, or a crash
 	Entered time.Duration // when it last entered

@@ -27,6 +27,7 @@ type (
 		Methods        []string             `json:"methods"`
 		Key            string               `json:"key,omitempty"`
 		Ignored        []string             `json:"ignored_methods"`
+		Lease          string               `json:"lease,omitempty"`
 		Watchdog       bool                 `json:"watchdog,omitempty"`
 		Consequence    userlock.Consequence `json:"consequence,omitempty"`
 		Tested         []string             `json:"tested"`
@@ -102,7 +103,7 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 	result := jsonResult{
 		Lock: c.Folder, Verdict: c.Verdict, Reason: c.Reason, CompilerErrors: c.Compiler, Crash: c.Crash, Incomplete: c.Incomplete,
 		Methods: orEmpty(c.Methods), Key: c.Key, Kept: orEmpty(c.Kept), Broken: orEmpty(c.Broken),
-		Ignored: orEmpty(c.Ignored), Watchdog: c.Renews != nil,
+		Ignored: orEmpty(c.Ignored), Lease: c.Lease, Watchdog: c.Renews != nil,
 		Tested: orEmpty(c.Tested), NotTested: orEmpty(c.NotTested), Assumptions: orEmpty(c.Assumptions), Advice: orEmpty(c.Guidance),
 		Violations: []jsonViolation{}, Races: jsonSteps(c.Races, c.ServerRaces), Explorations: jsonSteps(c.Explorations), Rules: jsonSteps(c.Rules),
 	}

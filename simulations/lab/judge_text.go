@@ -77,6 +77,9 @@ func judgeDetails(lock userlock.Lock, c userlock.Conclusion, allRules bool) stri
 		if c.Key != "" {
 			text += fmt.Sprintf(" Key: `%s`", c.Key)
 		}
+		if c.Lease != "" && c.Verdict != verdict.Holds { // otherwise, the assumptions have it
+			text += "\n\n" + c.Lease
+		}
 		text += "\n\n" + raceTable(lock, c) + "\n"
 	}
 	text += explorations(c)

@@ -94,11 +94,10 @@ func (r lockReport) raceTable(t *testing.T) report.Table {
 		table.Locks = append(table.Locks, r.Folder+realServer)
 	}
 	stages := []locks.Subject{simulations.Stages()[2], simulations.Stages()[4]}
-	runners, traits := make([]*simulations.Runner, len(stages)), make([]races.Traits, len(stages))
+	runners, traits := make([]*simulations.Runner, len(stages)), []races.Traits{{}, {Renews: []string{"TryLock", "Lock"}, Notifies: true}}
 	for i, stage := range stages {
 		table.Locks = append(table.Locks, stage.Name)
 		runners[i] = simulations.NewRunner(stage)
-		traits[i] = races.TraitsOf(t, stage, runners[i])
 	}
 	for _, f := range r.Races {
 		row := []report.Run{r.run(f)}

@@ -46,6 +46,10 @@ type Subject struct {
 	// Odd is set by the judge. It tests with fractional seconds, because this lock rounds its TTL.
 	Odd bool
 
+	// Lease is set by the judge, if the lock does not use the TTL as it is: it returns the lease for a TTL. The times of a
+	// run are then stretched with the lease.
+	Lease func(ttl time.Duration) time.Duration
+
 	// Admission is set by the judge, if the key of this lock does not show who holds it.
 	Admission *Admission
 
@@ -74,6 +78,14 @@ func (s Subject) Holder(clients []redis.UniversalClient, name string) Locker {
 		return s.NewOn(clients, name)
 	}
 	return s.New(clients[0], name)
+}
+
+// LeaseOf returns the lease that the lock sets for a TTL.
+func (s Subject) LeaseOf(ttl time.Duration) time.Duration {
+	if s.Lease == nil {
+		return ttl
+	}
+	return s.Lease(ttl)
 }
 
 // KeyOf returns the key of the lock with that name.

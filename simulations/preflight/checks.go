@@ -64,7 +64,7 @@ func (c *checks) checkKeyName() (next bool) {
 // lease elsewhere, as in its value. Then the lock becomes free after a crash.
 func (c *checks) checkLease() {
 	c.acquire(c.A)
-	if last := c.last(); last.Ends > 0 && last.Ends-last.At <= world.TTL+time.Second {
+	if last := c.last(); last.Ends > 0 && last.Ends-last.At <= c.Stretched(world.TTL+time.Second) {
 		return
 	}
 	c.A.Kill()

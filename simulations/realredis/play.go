@@ -75,7 +75,7 @@ func play(t *testing.T, s world.Scenario, subject locks.Subject, lease time.Dura
 	w := world.New(t, clock, nodes, subject, name, 3, s.About)
 	defer w.Close()
 	run(w)
-	if failed = failure(backends); failed == nil && clock.delay > lease/3 {
+	if failed = failure(backends); failed == nil && clock.delay > subject.LeaseOf(lease)/3 {
 		failed = ErrSlow
 	}
 	return failed

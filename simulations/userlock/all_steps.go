@@ -96,7 +96,11 @@ func (s *session) serverSteps() (steps []step) {
 		return nil
 	}
 	for _, race := range races.All() {
-		if server.CanPlay(race.Scenario, s.subject) == nil && !race.OneProcess {
+		switch unfit := s.whyNotInRealTime(); {
+		case server.CanPlay(race.Scenario, s.subject) != nil || race.OneProcess:
+		case unfit != "":
+			steps = append(steps, notJudged(race, unfit))
+		default:
 			steps = append(steps, s.serverStep(*server, race, s.subject))
 		}
 	}
@@ -109,7 +113,7 @@ func (s *session) onServer() locks.Subject {
 		return s.subject
 	}
 	subject := s.realTime
-	subject.Key, subject.Keeps = s.subject.Key, s.subject.Keeps
+	subject.Key, subject.Keeps, subject.Lease = s.subject.Key, s.subject.Keeps, s.subject.Lease
 	return subject
 }
 

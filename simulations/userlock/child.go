@@ -77,7 +77,7 @@ type session struct {
 	// For the lock of a program:
 	program  *external.Program
 	realTime locks.Subject // the same lock in real time
-	unfit    string        // why the races cannot run in real time; "": they can
+	unusable string        // why it does not work at all; "": it works
 }
 
 // Judge judges a lock in a child process, and ends it. The program that package foreign builds calls it. One element

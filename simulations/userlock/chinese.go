@@ -39,7 +39,6 @@ var _ = translate.Add(translate.Table{
 	"%s, so its races run in real time, and there is no server for that: install redis-server, or set REDIS_URL":              "$1，所以只能用真实时间运行，但是没有可用的 Redis：请安装 redis-server，或者设置 REDIS_URL",
 	"a program waits or reports a loss in real time, and there is no server for that: install redis-server, or set REDIS_URL": "程序只能在真实时间里等待锁、报告锁丢失，但是没有可用的 Redis：请安装 redis-server，或者设置 REDIS_URL",
 	"%s, so its schedules cannot be simulated":                                                            "$1，所以无法模拟它的调度序列",
-	"the lease of the lock is %s, but the call asks for %s":                                               "锁的租约是 $1，而调用要求的是 $2",
 	"the lock is random: the same schedule does not lead to the same run":                                 "这把锁有随机行为：相同的调度序列得到不同的运行结果",
 	"the lock declares that it only counts the answers of its servers, but it does more, or it is random": "这把锁声明只统计各服务器的响应，但它还做了别的事，或者有随机行为",
 	"the lock needs several Redis servers, and the judge has one":                                         "这把锁需要多台 Redis 服务器，而这里只模拟一台",

@@ -47,6 +47,18 @@ var _ = translate.Add(translate.Table{
 	"All clocks run at the same speed, and Redis does not lose the key.":                                  "没有时钟漂移，Redis 不会丢失 key。",
 	"Callers pass valid arguments, for example no nil client.":                                            "调用方传入的参数合法，例如 client 不是 nil。",
 
+	"The lease is always %s, whatever the TTL.":             "无论传入多大的 TTL，租约总是 $1。",
+	"The lease is %s plus %s.":                              "租约是$1 再加 $2。",
+	"The lease is %s times the TTL.":                        "租约是 TTL 的 $1 倍。",
+	"The lease is the TTL in whole seconds (rounded up).":   "租约是向上取整到秒的 TTL。",
+	"The lease is the TTL in whole seconds (rounded down).": "租约是向下取整到秒的 TTL。",
+	"the TTL":                                 "传入的 TTL",
+	"the TTL in whole seconds (rounded up)":   "向上取整到秒的 TTL",
+	"the TTL in whole seconds (rounded down)": "向下取整到秒的 TTL",
+	"Callers know this lease. The times of the races are stretched with it.": "调用方知道实际的租约。故障场景里的时间按它等比例缩放。",
+	"A watchdog that first renews the lease after more than %s.":             "第一次续期晚于 $1 的看门狗。",
+	"a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most (for the watchdog of Redisson, with Config.setLockWatchdogTimeout)": "租约是 $1，按真实时间运行太慢；请把它设为调用传入的 TTL，或者不超过 $2（Redisson 的看门狗用 Config.setLockWatchdogTimeout 设置）",
+
 	"the judge has skipped some steps":              "有些步骤被跳过了",
 	"every run breaks %s before it can test %s":     "还没有测到 $2，每次运行就已经违反了 $1",
 	"a program has one lock object in each process": "外部程序的每个进程只有一个锁对象",

@@ -75,6 +75,11 @@ func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool
 	case l.has("single use") && l.used():
 		return false, errors.New("the lock was used before")
 	}
+	for word, leaseOf := range ownLeases {
+		if l.has(word) {
+			ttl = leaseOf(ttl)
+		}
+	}
 	token := rand.Text()
 	if l.has("token of the process") {
 		token = l.flawedProcess.token
@@ -170,7 +175,10 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 		return errors.New("not held")
 	}
 	stop()
-	if l.has("plain delete") {
+	if l.has("looks, then deletes") && l.client.Get(ctx, l.key).Val() != token {
+		return errors.New("not held")
+	}
+	if l.has("plain delete") || l.has("looks, then deletes") {
 		return l.client.Del(ctx, l.key).Err()
 	}
 	return l.client.Eval(context.WithoutCancel(ctx), releaseScript, []string{l.key}, token).Err()

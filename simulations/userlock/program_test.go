@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
@@ -148,23 +149,29 @@ func TestProgramThatRenews(t *testing.T) {
 	require.Equal(t, verdict.Holds, verdicts["after-unlock"])
 }
 
-// The races in real time have shorter leases than those in the simulation.
+// The races in real time use the lease of the lock, unless they would take too long.
 func TestProgramWithFixedLease(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
+	realredis.Start(t) // skips the test if it is not installed
 	lock := programWith(t, "fixed lease")
-	s := &session{t: t, program: external.New(lock.Program, lock.Dir)}
+	s := &session{request: request{Lock: lock, RealTime: "it renews"}, t: t, program: external.New(lock.Program, lock.Dir)}
 	defer s.program.Close()
-	s.Program, s.RealTime, s.realTime = lock.Program, "it renews", s.program.RealTime()
+	s.subject, s.realTime, s.Race = s.program.Subject(), s.program.RealTime(), "gc-pause"
 	s.examine()
-	steps := s.realTimeSteps()
-	require.NotEmpty(t, steps)
-	for _, step := range steps {
-		found := step.run(step.Finding)
-		require.Equal(t, verdict.NotJudged, found.Verdict)
-		require.Equal(t, "the lease of the lock is 3s, but the call asks for 1s", found.Reason)
+	require.Equal(t, "The lease is always 3s, whatever the TTL.", s.results.Lease)
+	step := s.replayStep()
+	found := step.run(step.Finding)
+	if found.Reason != realredis.ErrSlow.Error() {
+		require.Equal(t, judge.OwnerOnly, found.Invariant, found.Run) // GET, compare, DEL
 	}
+
+	s.subject.Lease = func(time.Duration) time.Duration { return 30 * time.Second }
+	step = s.replayStep()
+	found = step.run(step.Finding)
+	require.Equal(t, verdict.NotJudged, found.Verdict)
+	require.Contains(t, found.Reason, "Config.setLockWatchdogTimeout")
 }
 
 // If the runs cannot be reproduced, the judge tries again with new processes.

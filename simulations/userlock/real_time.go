@@ -1,21 +1,16 @@
 package userlock
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"os"
 	"slices"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // A program in another language has its own clock, which the simulation cannot control. So what depends on that clock is
@@ -26,45 +21,6 @@ const InRealTime = " in real time"
 
 // leaseOfTest is long enough for locks that round their leases to seconds.
 const leaseOfTest = time.Second
-
-// examineProgram uses the lock of a program, to find its key, and whether the program sends commands between two calls.
-func (s *session) examineProgram() {
-	locks.WithRedis(func(connect func() redis.UniversalClient) {
-		s.results.Key = s.useOnce(s.realTime, leaseOfTest, connect, func(lease time.Duration) {
-			if reason := s.awaitRenewal(lease); reason != "" {
-				s.RealTime, s.traits.Renews = cmp.Or(s.RealTime, reason), []string{"TryLock"}
-			}
-			if lease > 2*leaseOfTest {
-				s.unfit = fmt.Sprintf("the lease of the lock is %s, but the call asks for %s", lease.Round(time.Second), leaseOfTest)
-			}
-		})
-	})
-	locks.WithRedis(s.program.CheckTry)
-	if s.traits.Renews == nil && slices.Contains(s.results.Methods, "Lock") {
-		locks.WithRedis(s.examineWait)
-	}
-	s.results.RealTime = s.RealTime
-}
-
-// examineWait finds out whether a program has a watchdog only for a lock that it has waited for.
-func (s *session) examineWait(connect func() redis.UniversalClient) {
-	ctx, cancel := context.WithTimeout(context.Background(), world.TTL)
-	defer cancel()
-	lock := s.realTime.New(connect(), nameOfSample)
-	if lock.(locks.Waiter).Lock(ctx, leaseOfTest) != nil {
-		return
-	}
-	if s.awaitRenewal(leaseOfTest) != "" {
-		s.traits.Renews = []string{"Lock"}
-	}
-	_ = lock.Unlock(ctx)
-}
-
-// awaitRenewal returns which command the program sends by itself during a lease; "": none.
-func (s *session) awaitRenewal(lease time.Duration) (reason string) {
-	const late = time.Second // on a busy machine
-	return s.program.AwaitCommandBetweenCalls(min(max(lease, leaseOfTest)+late, 30*time.Second))
-}
 
 // needsRealTime reports whether the simulation cannot run a race with the lock of a program.
 func (s *session) needsRealTime(race races.Race) bool {
@@ -94,6 +50,7 @@ func notSimulated(race races.Race) step {
 // cannot be simulated on a redis-server of this process.
 func (s *session) realTimeSteps() (steps []step) {
 	var server *realredis.Redis
+	unfit := s.whyNotInRealTime()
 	all := os.Getenv("REDIS_URL") != "" && !s.Offline
 	if all {
 		server, _ = realredis.FromEnvironment() // the caller has checked it
@@ -103,15 +60,12 @@ func (s *session) realTimeSteps() (steps []step) {
 		if race.OwnServers || race.OneProcess || lacksMethod || race.Watchdog && s.traits.Renews == nil || !all && !s.needsRealTime(race) {
 			continue
 		}
-		if len(steps) == 0 && s.unfit == "" {
-			s.unfit = whyUnusable(s.realTime)
-		}
-		if server == nil && s.unfit == "" {
+		if server == nil && unfit == "" {
 			server = realredis.StartIfInstalled(s.t)
 		}
 		switch {
-		case s.unfit != "":
-			steps = append(steps, notJudged(race, s.unfit))
+		case unfit != "":
+			steps = append(steps, notJudged(race, unfit))
 		case server == nil:
 			steps = append(steps, notJudged(race, s.whyRealTime()+", and there is no server for that: install redis-server, or set REDIS_URL"))
 		default:
@@ -121,22 +75,21 @@ func (s *session) realTimeSteps() (steps []step) {
 	return steps
 }
 
-// whyUnusable returns why the lock does not even work without a race, in which it would keep most promises; "": it works.
-func whyUnusable(subject locks.Subject) (reason string) {
-	locks.WithRedis(func(connect func() redis.UniversalClient) {
-		for process, problem := range []string{"no process can acquire the lock, although it is free", "Unlock does not release the lock"} {
-			lock := subject.As(process).New(connect(), nameOfSample)
-			acquired, err := lock.TryLock(context.Background(), world.TTL)
-			if !acquired {
-				if reason = problem; err != nil {
-					reason += ": " + err.Error()
-				}
-				return
-			}
-			_ = lock.Unlock(context.Background())
-		}
-	})
-	return reason
+// whyNotInRealTime returns why no race can run in real time; "": they can. A lock that does not work at all would keep most
+// promises, and races with a long lease would take too long.
+func (s *session) whyNotInRealTime() string {
+	lease, longest := s.subject.LeaseOf(leaseOfTest), 30*time.Second
+	if s.RealTime != "" || s.traits.Renews != nil || s.Program == "" { // most races
+		longest = 10 * time.Second
+	}
+	switch {
+	case lease > longest:
+		return fmt.Sprintf("a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most "+
+			"(for the watchdog of Redisson, with Config.setLockWatchdogTimeout)", trace.Seconds(lease), longest)
+	case s.Program != "":
+		return s.unusable
+	}
+	return ""
 }
 
 func (s *session) whyRealTime() string {

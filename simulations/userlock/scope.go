@@ -60,6 +60,9 @@ func (c Conclusion) notTested() (sentences []string) {
 	if others != nil {
 		sentences = append(sentences, fmt.Sprintf("Other methods: %s.", strings.Join(others, ", ")))
 	}
+	if c.Unseen != "" {
+		sentences = append(sentences, c.Unseen)
+	}
 	if c.selected {
 		sentences = append(sentences, fmt.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}
@@ -105,6 +108,9 @@ func (c Conclusion) assumptions() []string {
 	sentences := []string{
 		fmt.Sprintf("The client gives up a command after %s. With a longer read timeout, or none, calls can take longer.", sim.DefaultReadTimeout),
 		"All clocks run at the same speed, and Redis does not lose the key.",
+	}
+	if c.Lease != "" {
+		sentences = append(sentences, c.Lease, "Callers know this lease. The times of the races are stretched with it.")
 	}
 	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.panicked() && f.hasInvalidArguments() }) {
 		sentences = append(sentences, "Callers pass valid arguments, for example no nil client.")

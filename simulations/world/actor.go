@@ -42,13 +42,13 @@ func newActor(w *World, subject locks.Subject) *Actor {
 
 // TryLock tries to acquire the lock once. If it succeeds, the process enters the critical section.
 func (a *Actor) TryLock(ttl time.Duration) {
-	ttl = a.world.clock.Scaled(ttl)
+	ttl = a.world.clock.argument(ttl)
 	a.process.StartCall("TryLock", func(t *sim.RunToken) { _ = a.tryLock(t, ttl) })
 }
 
 // Lock waits for the lock, for at most timeLimit.
 func (a *Actor) Lock(ttl, timeLimit time.Duration) {
-	ttl, timeLimit = a.world.clock.Scaled(ttl), a.world.clock.Scaled(timeLimit)
+	ttl, timeLimit = a.world.clock.argument(ttl), a.world.clock.Scaled(timeLimit)
 	a.process.StartCall("Lock", func(t *sim.RunToken) { _ = a.waitLock(t, ttl, timeLimit) })
 }
 
@@ -60,13 +60,13 @@ func (a *Actor) Unlock() {
 // Use acquires the lock with TryLock and releases it, and then does the same with Lock if there is one. This
 // is one call, so a fault can be injected at any of its commands.
 func (a *Actor) Use(ttl time.Duration) {
-	ttl = a.world.clock.Scaled(ttl)
+	ttl = a.world.clock.argument(ttl)
 	a.process.StartCall("Use", func(t *sim.RunToken) {
 		if _ = a.tryLock(t, ttl); a.holder.Inside {
 			_ = a.unlock(t, a.ctx)
 		}
 		if _, waits := a.lock.(locks.Waiter); waits {
-			if _ = a.waitLock(t, ttl, ttl); a.holder.Inside {
+			if _ = a.waitLock(t, ttl, a.world.clock.leaseOf(ttl)); a.holder.Inside {
 				_ = a.unlock(t, a.ctx)
 			}
 		}

@@ -16,7 +16,7 @@ import (
 // The calls of a lock. Each reports to the judge what the lock returned.
 
 func (a *Actor) tryLock(t *sim.RunToken, ttl time.Duration) error {
-	a.holder.TTL = ttl
+	a.holder.TTL = a.world.clock.leaseOf(ttl)
 	a.world.judge.BeginAcquire(&a.holder)
 	var taken bool
 	var err error
@@ -43,7 +43,7 @@ func (a *Actor) waitLock(t *sim.RunToken, ttl, timeLimit time.Duration) error {
 	defer end(errLockReturned) // before cancel, so that this is the cause
 	since := a.world.now()
 	a.process.Unanswered, a.lateCommands = false, 0
-	a.holder.TTL, a.holder.Waits, a.holder.BudgetEnd = ttl, true, since+timeLimit
+	a.holder.TTL, a.holder.Waits, a.holder.BudgetEnd = a.world.clock.leaseOf(ttl), true, since+timeLimit
 	a.world.judge.BeginAcquire(&a.holder)
 	var err error
 	a.runLock(t, func() { err = a.lock.(locks.Waiter).Lock(ctx, ttl) })

@@ -52,7 +52,7 @@ func (p *prober) admits() bool {
 	go func() {
 		defer bubble.Catch()
 		lock := process.Holder([]redis.UniversalClient{client}, p.world.lockName)
-		if taken, _ := lock.TryLock(ctx, p.world.clock.Scaled(TTL)); taken {
+		if taken, _ := lock.TryLock(ctx, p.world.clock.argument(TTL)); taken {
 			acquired.Store(true)
 			_ = lock.Unlock(ctx)
 		}

@@ -36,13 +36,13 @@ func (p *Process) Inside() bool { return p.actor.holder.Inside }
 
 // TryLock tries to acquire the lock once.
 func (p *Process) TryLock(ttl time.Duration) error {
-	return p.actor.tryLock(p.token, p.actor.world.clock.Scaled(ttl))
+	return p.actor.tryLock(p.token, p.actor.world.clock.argument(ttl))
 }
 
 // Lock waits for the lock, for at most timeLimit.
 func (p *Process) Lock(ttl, timeLimit time.Duration) error {
-	scaled := p.actor.world.clock.Scaled
-	return p.actor.waitLock(p.token, scaled(ttl), scaled(timeLimit))
+	clock := p.actor.world.clock
+	return p.actor.waitLock(p.token, clock.argument(ttl), clock.Scaled(timeLimit))
 }
 
 // Write changes the protected resource, if the process is in the critical section. Call it once at most.

@@ -75,7 +75,7 @@ func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 	if s.Broken() != nil {
 		return false
 	}
-	resumed = s.sendRemaining(lease)
+	resumed = s.sendRemaining(s.Stretched(lease))
 	s.Advance(lease + time.Second)
 	s.judge.NotReleased()
 	for _, a := range s.actors {

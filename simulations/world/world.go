@@ -27,7 +27,7 @@ type World struct {
 
 	t        *testing.T
 	runtime  *sim.Runtime
-	clock    Clock
+	clock    leaseClock
 	judge    *judge.Judge
 	lockName string
 	start    time.Time
@@ -58,7 +58,7 @@ func New(t *testing.T, clock Clock, servers []Redis, subject locks.Subject, name
 	w := &World{
 		Counts:   subject.Counts,
 		t:        t,
-		clock:    clock,
+		clock:    newLeaseClock(clock, subject),
 		lockName: name,
 		start:    start,
 		tokens:   map[string]sentToken{},
@@ -69,7 +69,7 @@ func New(t *testing.T, clock Clock, servers []Redis, subject locks.Subject, name
 		w.Redis = append(w.Redis, &Node{Redis: s, world: w, index: i, name: sim.ServerName(i, len(servers))})
 		watched, connected = append(watched, s), append(connected, s)
 	}
-	w.runtime = sim.New(sim.Config{Clock: clock, Start: start, Observer: observer{w}, Labels: labels{w}, KeepHistory: true}, connected...)
+	w.runtime = sim.New(sim.Config{Clock: w.clock, Start: start, Observer: observer{w}, Labels: labels{w}, KeepHistory: true}, connected...)
 	w.judge = judge.New(subject.KeyOf(name), start, clock.Slack(), watched, about)
 	if subject.Admission != nil {
 		p := &prober{world: w, subject: subject}

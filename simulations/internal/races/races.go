@@ -6,12 +6,9 @@ package races
 import (
 	"slices"
 	"strconv"
-	"testing"
 	"time"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
@@ -31,31 +28,8 @@ type Race struct {
 type Traits struct {
 	Renews   []string // the methods after which the lock sends commands by itself: "TryLock", "Lock"
 	Notifies bool     // it reports its loss
+	Constant bool     // its lease does not depend on the TTL
 	RealTime bool
-}
-
-// TraitsOf returns the traits of a lock in the simulation.
-func TraitsOf(t *testing.T, subject locks.Subject, runner *simulations.Runner) (traits Traits) {
-	sample := subject.Sample()
-	_, waits := sample.(locks.Waiter)
-	_, traits.Notifies = sample.(locks.LossNotifier)
-	renews := func(acquire func(*world.Actor)) (sends bool) {
-		runner.Play(t, world.Scenario{About: judge.Sound, Story: func(w *world.World) {
-			acquire(w.A)
-			w.MustOwn(w.A)
-			sent := w.Trace().Commands()
-			w.Advance(4 * ttl) // a watchdog may be too late
-			sends = w.Trace().Commands() > sent
-		}})
-		return sends
-	}
-	if renews(func(a *world.Actor) { a.TryLock(ttl) }) {
-		traits.Renews = append(traits.Renews, "TryLock")
-	}
-	if waits && renews(func(a *world.Actor) { a.Lock(ttl, ttl) }) {
-		traits.Renews = append(traits.Renews, "Lock")
-	}
-	return traits
 }
 
 const ttl = world.TTL

@@ -18,6 +18,9 @@ var shortTTL = Race{
 	lease: ttl,
 	story: func(r run) {
 		a, b, short := r.A, r.B, 400*time.Millisecond
+		if r.Constant {
+			r.Skip("the lease does not depend on the TTL")
+		}
 		if r.RealTime {
 			short *= 2 // for a busy machine
 		}

@@ -10,6 +10,11 @@ import (
 	"redislocklab/simulations/toy"
 )
 
+func findKey(s *session) string {
+	s.examine()
+	return s.results.Key
+}
+
 // Other keys with the name of the lock, which remain after Unlock, are not taken for the lock.
 func TestFindKeysAmongOthers(t *testing.T) {
 	for what, ttl := range map[string]time.Duration{"a remark or a counter that expires": time.Hour, "a counter that stays": 0} {
@@ -22,7 +27,7 @@ func TestFindKeysAmongOthers(t *testing.T) {
 				n, err := l.Attempt(ctx, lease)
 				return n > 0, err
 			}}.Subject()}
-			s.findKeys()
+			findKey(&s)
 			require.Equal(t, "mutex:order", s.subject.KeyOf("order"))
 		})
 	}
@@ -38,7 +43,7 @@ func TestFindKeyWithoutName(t *testing.T) {
 			n, err := l.Attempt(ctx, lease)
 			return n > 0, err
 		}}.Subject()}
-		require.Equal(t, key, s.findKeys())
+		require.Equal(t, key, findKey(&s))
 	}
 }
 
@@ -51,5 +56,5 @@ func TestFindKeyBesideHeartbeat(t *testing.T) {
 		}
 		return l.Client.SetNX(ctx, l.Key, l.Token, 0).Result()
 	}}.Subject()}
-	require.Equal(t, "mutex:order", s.findKeys())
+	require.Equal(t, "mutex:order", findKey(&s))
 }

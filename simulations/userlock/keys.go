@@ -5,47 +5,10 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
-
-	"redislocklab/simulations/embedded"
-	"redislocklab/simulations/locks"
-	"redislocklab/simulations/world"
 )
-
-// findKeys finds the key of the lock in the simulation. See useOnce.
-func (s *session) findKeys() (key string) {
-	_ = embedded.TryInBubble(s.t, func(_ *testing.T, connect func() redis.UniversalClient) {
-		key = s.useOnce(s.subject, world.TTL, connect, func(time.Duration) {})
-	})
-	return key
-}
-
-// nameOfSample is the name of the lock that useOnce uses.
-const nameOfSample = "order"
-
-// useOnce acquires and releases the lock once on an empty server, to find its key. It returns that key; "" if there is
-// none. work is called while the lock is held, with the longest TTL of a key.
-func (s *session) useOnce(subject locks.Subject, ttl time.Duration, connect func() redis.UniversalClient, work func(lease time.Duration)) (key string) {
-	if subject.As != nil {
-		subject = subject.As(0)
-	}
-	lock, ctx, client := subject.New(connect(), nameOfSample), context.Background(), connect()
-	_, _ = lock.TryLock(ctx, ttl)
-	held, longest := leasesOf(ctx, client), time.Duration(0)
-	for _, lease := range held {
-		longest = max(longest, lease)
-	}
-	work(longest)
-	_ = lock.Unlock(ctx)
-	s.recordKeys(held, leasesOf(ctx, client))
-	if key = s.subject.KeyOf(nameOfSample); held[key] == 0 {
-		return ""
-	}
-	return key
-}
 
 // leases has the TTL of each key on a server; negative: the key does not expire.
 type leases map[string]time.Duration
@@ -59,8 +22,8 @@ func leasesOf(ctx context.Context, client redis.UniversalClient) leases {
 }
 
 // recordKeys records the key of the lock, and the counter of fencing tokens: a key without a TTL that remains after
-// Unlock. held and free are from before and after Unlock.
-func (s *session) recordKeys(held, free leases) {
+// Unlock. held and free are from before and after Unlock. It returns the key of the lock; "" if there is none.
+func (s *session) recordKeys(held, free leases) (key string) {
 	if found := lockKey(held, free); found != "" && s.subject.Key == nil && held[s.subject.KeyOf(nameOfSample)] == 0 {
 		s.subject.Key = func(other string) string { return strings.Replace(found, nameOfSample, other, 1) }
 	}
@@ -69,6 +32,10 @@ func (s *session) recordKeys(held, free leases) {
 			s.subject.Keeps = suffix
 		}
 	}
+	if key = s.subject.KeyOf(nameOfSample); held[key] == 0 {
+		return ""
+	}
+	return key
 }
 
 // lockKey returns the key that has a TTL while the lock is held, and that Unlock deletes. If there is none, either is

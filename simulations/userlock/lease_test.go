@@ -1,0 +1,88 @@
+package userlock
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/verdict"
+)
+
+func constant(lease time.Duration) func(time.Duration) time.Duration {
+	return func(time.Duration) time.Duration { return lease }
+}
+
+// ownLeases are words for flawedLock.
+var ownLeases = map[string]func(ttl time.Duration) time.Duration{
+	"3s":             constant(3 * time.Second),
+	"5m":             constant(5 * time.Minute),
+	"margin":         func(ttl time.Duration) time.Duration { return ttl + 5*time.Second },
+	"down, and more": func(ttl time.Duration) time.Duration { return ttl.Truncate(time.Second) + time.Second/2 },
+	"up":             roundUp,
+	"twice":          func(ttl time.Duration) time.Duration { return 2 * ttl },
+
+	"times 1000":          func(ttl time.Duration) time.Duration { return 1000 * ttl },
+	"times 60":            func(ttl time.Duration) time.Duration { return 60 * ttl },
+	"constant times 1000": constant(10_000 * time.Second),
+	"by 1000":             func(ttl time.Duration) time.Duration { return max(ttl/1000, time.Millisecond) },
+	"half":                func(ttl time.Duration) time.Duration { return ttl / 2 },
+}
+
+// concludeWithFaults explores with an expiry, and with a crash.
+func concludeWithFaults(t *testing.T, lock string) Conclusion {
+	s := sessionFor(t, lock)
+	s.Bounds.Expiries, s.Bounds.Faults, s.Bounds.OnlyFaults = 1, 1, "ck"
+	return concludeWithoutRules(s)
+}
+
+func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
+	for lease, sentence := range map[string]string{
+		"3s":             "The lease is always 3s, whatever the TTL.",
+		"5m":             "The lease is always 300s, whatever the TTL.",
+		"margin":         "The lease is the TTL plus 5s.",
+		"down, and more": "The lease is the TTL in whole seconds (rounded down) plus 0.5s.",
+		"up":             "The lease is the TTL in whole seconds (rounded up).",
+		"twice":          "The lease is 2 times the TTL.",
+	} {
+		t.Run(lease, func(t *testing.T) {
+			c := concludeWithFaults(t, lease)
+			require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Violations)
+			require.Contains(t, c.Assumptions, sentence)
+			requireTranslated(t, c)
+			overrun, _ := c.race("overrun")
+			require.Equal(t, verdict.Broken, overrun.Verdict, "the work must outlast this lease")
+
+			c = concludeWithFaults(t, lease+"; looks, then deletes")
+			require.Equal(t, "AAAtBA", c.Violations[0].Replay(), "a tick must end this lease")
+			require.Equal(t, "3", c.Solution(c.Violations[0]))
+
+			if testing.Short() || lease != "5m" && lease != "margin" {
+				return
+			}
+			c = concludeWithFaults(t, lease+"; watchdog")
+			require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Violations)
+			require.Contains(t, concludeWithFaults(t, lease+"; watchdog; plain expire").Broken, judge.OwnerOnly)
+			require.Contains(t, concludeWithFaults(t, lease+"; watchdog; wrong unit").Broken, judge.NoOrphan)
+		})
+	}
+}
+
+func TestWrongLeaseRemainsABug(t *testing.T) {
+	for lease, promise := range map[string]judge.Invariant{
+		"times 1000": judge.NoOrphan, "times 60": judge.NoOrphan, "constant times 1000": judge.NoOrphan,
+		"by 1000": judge.OwnerOnly, "half": judge.OwnerOnly,
+	} {
+		c := concludeWithoutRules(sessionFor(t, lease))
+		require.Contains(t, c.Broken, promise, lease)
+		require.Empty(t, c.Lease, lease)
+	}
+}
+
+// A program that sends the end of its lease, by its own clock, loses a few milliseconds.
+func TestLeaseIsMeasuredWithATolerance(t *testing.T) {
+	const late = 30 * time.Millisecond
+	require.Nil(t, leaseRuleOf(firstTTL-late, secondTTL-2*late, 200*time.Millisecond).leaseOf)
+	require.Equal(t, 8*time.Second, leaseRuleOf(8*time.Second-late, 8*time.Second, 200*time.Millisecond).leaseOf(time.Second))
+}
