@@ -35,6 +35,7 @@ func BenchmarkExplore(b *testing.B) {
 		{"quorum", beyond.Subjects()[1:2], Bounds{}},
 	} {
 		bounds := bench.bounds.withDefaultCounts()
+		bounds.OnlyFaults = "ckqrs" // without the delays
 		name := fmt.Sprintf("%s/actors=%d/expiries=%d/faults=%d", bench.name, bounds.Actors, bounds.Expiries, bounds.Faults)
 		b.Run(name, func(b *testing.B) {
 			var schedules, states, runs, commands int
