@@ -21,6 +21,7 @@ import (
 var (
 	errNoURL = errors.New("REDIS_URL must have the form redis://user:password@host:port/0 (rediss:// for TLS);\n" +
 		"in a password, write / as %2F, @ as %40, : as %3A, # as %23, ? as %3F, % as %25")
+	errNoHost  = errors.New("REDIS_URL has no host: name the server, as in redis://localhost:6379")
 	errOld     = errors.New("REDIS_URL: races in real time need Redis 7.0 or later (PEXPIRETIME)")
 	errCluster = errors.New("REDIS_URL must name a single server, but this is a Redis Cluster (make test-redis starts its own Cluster)")
 )
@@ -32,9 +33,9 @@ func FromEnvironment() (*Redis, error) {
 	if text == "" {
 		return nil, nil
 	}
-	options, err := redis.ParseURL(text)
-	if u, bad := url.Parse(text); err != nil || bad != nil || !plausible(u) {
-		return nil, errNoURL // err may quote the password
+	options, err := parseURL(text)
+	if err != nil {
+		return nil, err
 	}
 	options.MaxRetries = -1
 	server := &Redis{Connect: func() redis.UniversalClient {
@@ -42,6 +43,20 @@ func FromEnvironment() (*Redis, error) {
 		return redis.NewClient(&clientOptions)
 	}}
 	return server, server.check()
+}
+
+// parseURL returns the options for the server that a URL names, and does not connect to it. It rejects a URL without a
+// host, for which go-redis would use localhost.
+func parseURL(text string) (*redis.Options, error) {
+	options, err := redis.ParseURL(text)
+	u, bad := url.Parse(text)
+	if err != nil || bad != nil || !plausible(u) {
+		return nil, errNoURL // err may quote the password
+	}
+	if options.Network != "unix" && u.Hostname() == "" {
+		return nil, errNoHost
+	}
+	return options, nil
 }
 
 // plausible reports whether the host and the password are where they belong. A character that is not escaped
