@@ -36,6 +36,7 @@ override LAB_LANG := zh
 NO_VARIABLE := 没有变量 %s。你想输入的是 %s 吗？
 TWO_VALUES := 变量 %s 有两个值。
 NO_NAME := 每个值前面都要写变量名，中间不能有空格，例如 STAGE=2 或 REDIS_URL=redis://…
+NUMBER_APART := 你想输入的是 "make %s" 吗？
 NOT_USED := 注意："make %s" 不使用变量 %s。
 USED := 它使用的变量：\n  %s\n  LAB_LANG REDIS_URL NO_COLOR
 NOTHING_RUN := 没有运行任何命令
@@ -43,6 +44,7 @@ else
 NO_VARIABLE := There is no variable %s. Did you mean %s?
 TWO_VALUES := There are two values for %s.
 NO_NAME := Each value needs its name, without spaces: STAGE=2, or REDIS_URL=redis://...
+NUMBER_APART := Did you mean "make %s"?
 NOT_USED := Note: "make %s" does not use %s.
 USED := It uses these variables:\n  %s\n  LAB_LANG REDIS_URL NO_COLOR
 NOTHING_RUN := nothing was run
@@ -54,6 +56,7 @@ export LAB_LANG
 
 # The rest needs the lists of the table, so the Makefile expands CHECK_COMMAND_LINE after its rules.
 GOALS = $(or $(MAKECMDGOALS),help)
+AFTER_GOAL = $(wordlist 2,$(words $(GOALS)),$(GOALS))
 ALL_GOALS = $(TARGETS) help lab check-% update-api
 
 # $(call variables-of-goals,SUFFIX) returns the variables of the goals. With "-lock", it returns those for a lock of the user.
@@ -63,11 +66,22 @@ UNUSED = $(filter-out $(READ) $(SETTINGS) $(TOOL_VARIABLES) LAB LAB_PROGRAM PACK
 MISSPELLED = $(firstword $(call match-names,near,$(filter-out $(VARIABLES),$(UNUSED)),$(call variables-of-goals,) $(call variables-of-goals,-lock) $(SETTINGS)))
 
 # In "make play 2", make would play stage 1 before it finds no target 2. Its own error would also show an address.
-NAMELESS = $(if $(READ),$(filter-out $(ALL_GOALS),$(wordlist 2,$(words $(GOALS)),$(GOALS))))$(findstring :,$(GOALS))$(findstring @,$(GOALS))
+NAMELESS = $(if $(READ),$(filter-out $(ALL_GOALS),$(AFTER_GOAL)))$(findstring :,$(GOALS))$(findstring @,$(GOALS))
+
+# MEANT is the right form of a line with a number apart: "exercise2" for "exercise 2", and "hint2 N=3" for "hint2 3" or
+# "hint 2 3". It is empty for other lines, and repeats only numbers and the name of a target.
+without-digits = $(subst 0,,$(subst 1,,$(subst 2,,$(subst 3,,$(subst 4,,$(subst 5,,$(subst 6,,$(subst 7,,$(subst 8,,$(subst 9,,$1))))))))))
+GOAL_NAME = $(call without-digits,$(firstword $(GOALS)))
+GOAL_NUMBERS = $(patsubst $(GOAL_NAME)%,%,$(firstword $(GOALS))) $(AFTER_GOAL)
+ONLY_NUMBERS = $(and $(AFTER_GOAL),$(filter $(GOAL_NAME)\%,$(TARGETS)),$(if $(strip $(call without-digits,$(GOAL_NUMBERS))),,yes))
+TAKES_N = $(and $(filter N,$(READS_$(GOAL_NAME))),$(filter 2,$(words $(GOAL_NUMBERS))))
+WITH_NUMBER = $(GOAL_NAME)$(firstword $(GOAL_NUMBERS))
+MEANT = $(if $(ONLY_NUMBERS),$(if $(TAKES_N),$(WITH_NUMBER) N=$(lastword $(GOALS)),$(if $(word 2,$(GOAL_NUMBERS)),,$(WITH_NUMBER))))
 
 # An unused variable is no error, because it may be meant for a program that the lab starts.
 define CHECK_COMMAND_LINE
 $(call accept-spellings,$(VARIABLES))
+$(if $(MEANT),$(call refuse-with,NUMBER_APART,$(MEANT)))
 $(if $(NAMELESS),$(call refuse-with,NO_NAME))
 $(if $(TWICE),$(call refuse-with,TWO_VALUES,$(TWICE)))
 $(foreach pair,$(MISSPELLED),$(call refuse-with,NO_VARIABLE,$(call typed-name,$(pair)),$(call right-name,$(pair))))
