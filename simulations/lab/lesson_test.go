@@ -166,6 +166,17 @@ func TestEnterDoesNotRevealTheSolution(t *testing.T) {
 	})
 }
 
+func TestNoPauseFollowsTheHeadingOfARace(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		for _, stage := range []string{"1", "2", "3", "4", "5"} {
+			enters := strings.Repeat("\n", 30)
+			toTheQuestion := enters[:strings.Count(lab.readLesson(stage, enters), prompt)]
+			screen := lab.readLesson(stage, toTheQuestion+"s\n"+enters)
+			require.NotRegexp(t, `(BROKEN|holds|出错|通过)\n+`+regexp.QuoteMeta(prompt), screen, "lesson %s", stage)
+		}
+	})
+}
+
 // Lesson 4 does not run the exercise, but a lock of its own with the same name.
 func TestLesson4ShowsTheRunOfItsExercise(t *testing.T) {
 	if testing.Short() {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations/drawing"
@@ -27,11 +28,18 @@ type Pager struct {
 // escape matches what changes colours, and takes no columns.
 var escape = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 
-// Write pauses between two paragraphs if the second one does not fit the lower half of the screen. It never fails
-// after q, so that a command ends with its own exit status.
+// Write pauses between two paragraphs if the second one does not fit the lower half of the screen. A paragraph of one
+// line may be a heading, so it moves to the next screen with the paragraph after it. Write never fails after q, so that
+// a command ends with its own exit status.
 func (p *Pager) Write(text []byte) (int, error) {
-	for paragraph := range strings.SplitAfterSeq(string(text), "\n\n") {
-		if p.line == "" && p.Lines > p.Rows/2 && !p.Fits(paragraph) {
+	paragraphs := strings.SplitAfter(string(text), "\n\n")
+	paragraphs = slices.DeleteFunc(paragraphs, func(paragraph string) bool { return paragraph == "" })
+	for i, paragraph := range paragraphs {
+		together, start := paragraph, p.Lines
+		if i+1 < len(paragraphs) && isOneLine(paragraph) && !isOneLine(paragraphs[i+1]) {
+			together, start = paragraph+paragraphs[i+1], p.Lines+strings.Count(paragraph, "\n")
+		}
+		if p.line == "" && start > p.Rows/2 && !p.Fits(together) {
 			p.Pause()
 		}
 		if err := p.writeLines(paragraph); err != nil {
@@ -40,6 +48,8 @@ func (p *Pager) Write(text []byte) (int, error) {
 	}
 	return len(text), nil
 }
+
+func isOneLine(paragraph string) bool { return !strings.Contains(strings.TrimSpace(paragraph), "\n") }
 
 func (p *Pager) writeLines(text string) error {
 	for line := range strings.Lines(text) {

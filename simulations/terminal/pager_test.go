@@ -47,3 +47,20 @@ func TestParagraphsStayWhole(t *testing.T) {
 	fmt.Fprint(pager, "1\n2\n3\n4\n\na\nb\nc\n")
 	require.Contains(t, screen.String(), "4\n\nmore?")
 }
+
+func TestHeadingStaysWithItsParagraph(t *testing.T) {
+	for before := range 30 {
+		for length := 2; length < 30; length++ {
+			pager, screen := newPager(strings.Repeat("\n", 9))
+			pager.Rows = 24
+			fmt.Fprint(pager, strings.Repeat("text\n", before)+"\nheading\n\n"+strings.Repeat("event\n", length))
+			require.Contains(t, screen.String(), "heading\n\nevent\n", "%d lines before, %d after", before, length)
+		}
+	}
+}
+
+func TestNoPauseAtTheEnd(t *testing.T) {
+	pager, screen := newPager("\n")
+	fmt.Fprint(pager, "1\n2\n\n")
+	require.Equal(t, "1\n2\n\n", screen.String())
+}
