@@ -31,7 +31,7 @@ var _ = translate.Add(translate.Table{
 	"While no lock is held, Context has ended with cause ErrNotHeld.":                                                                                        "未持有锁时，Context 已结束，原因是 ErrNotHeld。",
 	"The lock renews its lease, and Context does not end before Unlock.":                                                                                     "锁自动续期，Context 在 Unlock 之前不结束。",
 	"Context keeps the caller's values, and does not end at the deadline of the wait.":                                                                       "Context 保留调用者的值，并且不会在等待超时时结束。",
-	"Unlock ends Context with cause ErrNotHeld, and the lock sends no renewal after that.":                                                                   "Unlock 使 Context 结束，原因是 ErrNotHeld，此后不再续期。",
+	"Unlock ends Context with cause ErrNotHeld, and does not wait until the next renewal is due. No renewal follows.":                                        "Unlock 使 Context 结束，原因是 ErrNotHeld，并且不会等到下一次续期才返回。此后不再续期。",
 	"If the key is deleted, the next renewal ends Context with cause ErrLost. Unlock returns ErrLost, too.":                                                  "key 被删除后，下一次续期使 Context 结束，原因是 ErrLost；Unlock 也返回 ErrLost。",
 	"If another process has acquired the lock, Context ends with cause ErrLost, and the lease of that process does not change. Unlock returns ErrLost, too.": "其他进程已经拿到锁时，Context 结束，原因是 ErrLost，那个进程的过期时间不变；Unlock 也返回 ErrLost。",
 	"If Redis cannot be reached, Context ends with cause ErrLost before the lease does. Unlock returns ErrLost, too.":                                        "连不上 Redis 时，Context 在锁过期之前结束，原因是 ErrLost；Unlock 也返回 ErrLost。",

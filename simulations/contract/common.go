@@ -51,15 +51,20 @@ func (rt *ruleTest) takeAndRelease() {
 }
 
 // acquireAfterExpiry disconnects the holder, so that the lease also expires if the lock renews it. Whether the
-// holder's Unlock then returns an error is a convention.
+// holder's Unlock then returns an error is a convention. But if an unexpected error of Unlock leaves the *Lock
+// unusable, the failure names that error, because it is the cause.
 func (rt *ruleTest) acquireAfterExpiry() {
 	p, other := rt.process(), rt.process()
 	rt.mustLock(p, briefLease)
 	p.wire.Cut()
 	time.Sleep(briefLease + settleTime)
 	p.wire.Mend()
-	_ = p.Unlock(rt.ctx)
-	rt.mustLock(p, longLease, "by the same process after the end of the lease")
+	unlockErr := p.Unlock(rt.ctx)
+	taken, err := p.TryLock(rt.ctx, longLease)
+	if err != nil && unlockErr != nil {
+		rt.isError(unlockErr, rt.errs.NotHeld, "Unlock after the end of the lease")
+	}
+	rt.check(taken && err == nil, "TryLock by the same process after the end of the lease", "true", describeTry(taken, err))
 	rt.mustUnlock(p)
 	rt.mustLock(other, longLease, "by another process after that")
 	rt.mustUnlock(other)

@@ -12,7 +12,7 @@ var contextContract = []Rule{
 	{"context: not held", "While no lock is held, Context has ended with cause ErrNotHeld.", Convention, (*ruleTest).nothingHeld},
 	{"context: alive while held", "The lock renews its lease, and Context does not end before Unlock.", Convention, (*ruleTest).alive},
 	{"context: independent of the wait", "Context keeps the caller's values, and does not end at the deadline of the wait.", Convention, (*ruleTest).ofTheLock},
-	{"context: ends at unlock", "Unlock ends Context with cause ErrNotHeld, and the lock sends no renewal after that.", Convention, (*ruleTest).endedAtUnlock},
+	{"context: ends at unlock", "Unlock ends Context with cause ErrNotHeld, and does not wait until the next renewal is due. No renewal follows.", Convention, (*ruleTest).endedAtUnlock},
 	{"context: the key was deleted", "If the key is deleted, the next renewal ends Context with cause ErrLost. Unlock returns ErrLost, too.", Convention, (*ruleTest).deleted},
 	{"context: acquired by another process", "If another process has acquired the lock, Context ends with cause ErrLost, and the lease of that process does not change. Unlock returns ErrLost, too.", Convention, (*ruleTest).takenOver},
 	{"context: Redis cannot be reached", "If Redis cannot be reached, Context ends with cause ErrLost before the lease does. Unlock returns ErrLost, too.", Convention, (*ruleTest).partitioned},
@@ -74,6 +74,13 @@ func (rt *ruleTest) ofTheLock() {
 
 func (rt *ruleTest) endedAtUnlock() {
 	p := rt.process()
+	rt.mustLock(p, longLease)
+	time.Sleep(settleTime) // until the watchdog waits
+	start := time.Now()
+	rt.mustUnlock(p)
+	took := time.Since(start)
+	rt.check(took <= promptly, "Unlock between two renewals", "an end within "+promptly.String(), "its return after "+took.Round(time.Millisecond).String())
+
 	rt.mustLock(p, lease)
 	first := p.Context()
 	rt.mustUnlock(p)

@@ -41,10 +41,18 @@ func (s *session) checklistSteps() (steps []step) {
 	for _, race := range list.Races {
 		steps = append(steps, s.raceStep(race))
 	}
+	applies := map[string]bool{}
+	for _, rule := range contract.Rules(s.subject) {
+		applies[rule.Name] = true
+	}
 	for _, group := range list.RuleGroups {
+		if slices.ContainsFunc(group.Rules, func(rule string) bool { return !applies[rule] }) {
+			continue // the lock lacks a method, so the group must not be reported as holding
+		}
 		steps = append(steps, s.rulesStep(Finding{Step: group.Name}, func(rule string) bool { return slices.Contains(group.Rules, rule) }))
 	}
 	for _, bounds := range list.Explorations {
+		bounds.OnlyCrashes = judge.OnlyCrashes(s.subject, judge.Promises(s.subject)) // the lock may promise only half of no-orphan
 		steps = append(steps, step{explorationOf(bounds), s.explore})
 	}
 	for _, race := range list.LastRaces {

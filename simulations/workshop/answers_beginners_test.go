@@ -16,6 +16,7 @@ var beginners = []answer{
 `}},
 	}, {
 		exercise: 2, name: "a forgotten redis.Nil", breaks: "the contract", advice: "errors.Is(err, redis.Nil)",
+		story:      `Unlock after the end of the lease: expected ErrNotHeld, got the error "redis: nil"`,
 		transcript: "1.1s A    GET lock:{name} -> nil\n  1.1s A    Unlock() = \"redis: nil\"\n",
 		edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"), edit{"\t\"errors\"\n", ""},
 			edit{plainDelete, getCompareDel + "if err != nil {\nreturn err\n}\n"}),
@@ -23,6 +24,12 @@ var beginners = []answer{
 		exercise: 2, name: "a wrapped redis.Nil", breaks: "the contract", advice: "errors.Is(err, redis.Nil)",
 		edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"),
 			edit{plainDelete, getCompareDel + "if err != nil {\nreturn errors.Join(errors.New(\"unlock\"), err)\n}\n"}),
+	}, {
+		exercise: 3, name: "not equal as in Go", breaks: "the contract", advice: "~=",
+		edits: []edit{
+			{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{key(l.name)}, l.token).Int64()\n"},
+			{"== ARGV[1]", "!= ARGV[1]"},
+		},
 	}, {
 		exercise: 3, name: "an index of 0 only in comments", breaks: "the contract",
 		edits: []edit{

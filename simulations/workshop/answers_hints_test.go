@@ -37,7 +37,7 @@ var hinted = []answer{
 	}},
 }
 
-// mistaken has a wrong answer to the current starter of each of these exercises.
+// mistaken has wrong answers to the current starters.
 var mistaken = []answer{
 	{exercise: 1, name: "another second command", breaks: "crash-before-expire", edits: []edit{
 		{`Do(ctx, "PEXPIRE", key(l.name), ttl.Milliseconds()).Bool()`, "PExpire(ctx, key(l.name), ttl).Result()"},
@@ -45,6 +45,14 @@ var mistaken = []answer{
 	{exercise: 2, name: "a check that the key exists", breaks: "misdelete", edits: []edit{
 		{"return l.client.Del(", "if n, err := l.client.Exists(ctx, key(l.name)).Result(); n == 0 { return 0, err }\nreturn l.client.Del("},
 	}},
+	{
+		exercise: 3, name: "a forgotten return 0", breaks: "the contract", advice: "End the script with return 0",
+		story: `Unlock after the end of the lease: expected ErrNotHeld, got the error "redis: nil"`,
+		edits: []edit{
+			{"// TODO: one script instead of GET, compare, DEL.", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()"},
+			{"end return 0", "end"},
+		},
+	},
 	{exercise: 3, name: "only the DEL in a script", breaks: "gc-pause", edits: []edit{
 		{"Del(ctx, key(l.name)).Result()", `Eval(ctx, "return redis.call('DEL', KEYS[1])", []string{key(l.name)}).Int64()`},
 	}},

@@ -36,12 +36,52 @@ var (
 var stepByStep = []answer{
 	{exercise: 5, name: "step 1", breaks: "the rules of step 2", edits: firstStep},
 	{exercise: 5, name: "step 1 with a select", breaks: "the rules of step 2", edits: append(slices.Clone(firstStep), wakesAtStop)},
+	waitingUnlock("a sleep"),
+	waitingUnlock("a short sleep", edit{"Sleep(ttl / 3)", "Sleep(ttl / 20)"}),
+	waitingUnlock("a sleep after a look at the context", edit{"for {\n\t\ttime.Sleep", "for w.ctx.Err() == nil {\n\t\ttime.Sleep"}),
+	waitingUnlock("a ticker", edit{"for {\n\t\ttime.Sleep(ttl / 3)", "for range time.Tick(ttl / 3) {"}),
 	{exercise: 5, name: "steps 1 and 2", breaks: "the rules of step 3", edits: append(slices.Clone(firstStep), wakesAtStop, stopsAndWaits)},
 	{
 		exercise: 5, name: "a Duration as the new TTL", breaks: "the rules of step 1", advice: "nanoseconds",
 		edits: []edit{extendScript, {renewTodo, "hint 1"}, {stopTodo + "\treturn nil\n", "hint 2"}, {"token, ttl.Milliseconds()", "token, ttl"}},
 	},
 	{exercise: 5, name: "the third hint of 5", edits: []edit{extendScript, {renewTodo, "hint 1"}, {stopTodo + "\treturn nil\n", "hint 2"}}},
+}
+
+// waitingUnlock returns an answer with a correct stop, and a renew that does not notice it between two renewals.
+func waitingUnlock(name string, edits ...edit) answer {
+	return answer{
+		exercise: 5, name: "Unlock waits for " + name, edits: slices.Concat(firstStep, []edit{stopsAndWaits}, edits),
+		breaks: "the rules of step 2", story: "Unlock between two renewals", advice: "wait in a select",
+	}
+}
+
+// The rules of the steps need the method Context.
+func TestNoStepHoldsWithoutContext(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	renamed := edit{"(l *Lock) Context()", "(l *Lock) Ctx()"}
+	for _, edits := range [][]edit{{renamed}, {renamed, wakesAtStop, stopsAndWaits}} {
+		files := answer{exercise: 5, edits: slices.Concat(firstStep, edits)}.files(t)
+		judged, err := Exercises()[4].Run(t.Context(), root, Request{Files: files})
+		require.NoError(t, err)
+		require.False(t, judged.Done())
+		require.Contains(t, judged.Advice, "no method Context")
+		for _, f := range judged.Findings {
+			require.NotContains(t, f.Step, "the rules of step")
+		}
+	}
+}
+
+func TestEveryStepEndsWithACheckOfItsExercise(t *testing.T) {
+	for _, e := range Exercises() {
+		list := e.checklist()
+		for i, step := range e.Steps {
+			require.Contains(t, append(list.LastRaces, list.RuleGroups[i].Name), step.LastCheck)
+		}
+		require.Subset(t, slices.Concat(list.Races, list.LastRaces), e.Earlier)
+	}
 }
 
 // The exercise does not ask for this rule, but readers copy the answer.

@@ -27,6 +27,7 @@ type answer struct {
 
 	breaks   string // the step at which it ends
 	rule     string // part of the rule that it breaks there
+	story    string // part of what is expected there, and what has happened
 	crash    string // part of how it ends the process
 	advice   string // where to look
 	compiler string // part of the compiler's output
@@ -79,6 +80,7 @@ func TestAnswers(t *testing.T) {
 			}
 			last := judged.Last()
 			require.Contains(t, last.Rule, a.rule)
+			require.Contains(t, strings.Join(strings.Fields(last.Story), " "), a.story)
 			if last.Rule != "" && a.crash == "" {
 				require.Regexp(t, `^contract/\w+\.go:\d+$`, last.Asked)
 			}

@@ -41,9 +41,9 @@ type Step struct {
 }
 
 var watchdogSteps = []Step{
-	{"renew", "the rules of step 1", []string{"context: alive while held", "context: independent of the wait"}},
+	{"renew", rulesOfStep(1), []string{"context: alive while held", "context: independent of the wait"}},
 	// The last rule has a TTL of a minute: a watchdog that is not stopped outlives it.
-	{"stop", "the rules of step 2", []string{"context: while held", "context: ends at unlock", "the key and its TTL"}},
+	{"stop", rulesOfStep(2), []string{"context: while held", "context: ends at unlock", "the key and its TTL"}},
 	{"report the loss", "partition", []string{
 		"context: the key was deleted", "context: acquired by another process", "context: Redis cannot be reached",
 		"context: one failed renewal",

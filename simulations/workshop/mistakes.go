@@ -1,6 +1,9 @@
 package workshop
 
 import (
+	"go/scanner"
+	"go/token"
+	"path/filepath"
 	"regexp"
 	"strings"
 
@@ -14,17 +17,32 @@ var (
 
 	// returnsNil matches a call in a transcript that returns redis.Nil, which may be wrapped.
 	returnsNil = regexp.MustCompile(`\(\) = .*redis: nil`)
+	// scriptReturnsNil matches such a call if its last command was a script.
+	scriptReturnsNil = regexp.MustCompile(`EVAL .* -> nil\n.*\(\) = .*redis: nil`)
+
+	looksLikeLua = regexp.MustCompile(`redis\.p?call|KEYS\[|ARGV\[`)
+	luaComment   = regexp.MustCompile(`--.*`)
 )
 
-// commonMistake names a mistake with Lua or go-redis that explains a broken rule or race, or returns "".
+// commonMistake names a mistake with Lua, go-redis or a watchdog that explains a broken rule or race, or returns "".
 func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
 	case strings.Contains(f.Transcript, "(time.Duration)"):
 		return "go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds()."
+	case strings.HasPrefix(f.Message, "Unlock between two renewals"):
+		return "Unlock waits until renew has returned, and renew still waits for its next renewal. " +
+			"A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done."
+	case scriptReturnsNil.MatchString(f.Transcript):
+		return "A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0."
 	case returnsNil.MatchString(f.Transcript):
 		return "go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil)."
 	case f.Verdict != verdict.Broken:
 		return ""
+	}
+	for name, text := range files {
+		if strings.Contains(luaIn(name, text), "!=") {
+			return "Lua writes \"not equal\" as ~=, and does not know !=."
+		}
 	}
 	for _, text := range files {
 		if luaIndexZero.Match(lineComment.ReplaceAll(text, nil)) {
@@ -32,4 +50,19 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		}
 	}
 	return ""
+}
+
+// luaIn returns the Lua code of a file without its comments. In a Go file, these are the strings that look like a script.
+func luaIn(name string, text []byte) (lua string) {
+	if filepath.Ext(name) == ".lua" {
+		return luaComment.ReplaceAllString(string(text), "")
+	}
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile(name, -1, len(text)), text, nil, 0)
+	for _, kind, literal := s.Scan(); kind != token.EOF; _, kind, literal = s.Scan() {
+		if kind == token.STRING && looksLikeLua.MatchString(literal) {
+			lua += luaComment.ReplaceAllString(literal, "") + "\n"
+		}
+	}
+	return lua
 }

@@ -43,7 +43,7 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 	if busy := unexpectedlyBusy(judged.Last()); busy || judged.Crash != "" {
 		judged.Advice = e.missingUnlock(files, busy)
 	}
-	if judged.Last().Invariant == judge.Told && !hasContext(files) {
+	if (judged.Last().Invariant == judge.Told || e.skippedSteps(judged)) && !hasContext(files) {
 		judged.Advice = "The lock has no method Context() context.Context, so it cannot report the loss."
 	}
 	return judged, nil
@@ -74,8 +74,11 @@ func crashSentence(f userlock.Finding) string {
 // checklist returns what the exercise requires, in the order in which it is judged.
 func (e Exercise) checklist() *userlock.Checklist {
 	list := userlock.Checklist{SkippedRules: e.Spared, Races: append(slices.Clone(e.Earlier), e.Race), Explorations: e.Orders}
+	if e.Steps != nil { // a half-finished step can break an earlier race, but only its own rules name the cause
+		list.Races, list.LastRaces = []string{e.Race}, slices.Clone(e.Earlier)
+	}
 	for i, step := range e.Steps {
-		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: fmt.Sprint("the rules of step ", i+1), Rules: step.rules})
+		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: rulesOfStep(i + 1), Rules: step.rules})
 	}
 	for _, name := range e.After {
 		if isRule(name) {
@@ -85,6 +88,15 @@ func (e Exercise) checklist() *userlock.Checklist {
 		}
 	}
 	return &list
+}
+
+// rulesOfStep returns the name of the check that has the rules of a step. The first step is 1.
+func rulesOfStep(n int) string { return fmt.Sprint("the rules of step ", n) }
+
+// skippedSteps reports whether the judge has gone past the race of the exercise without checking the rules of its steps.
+func (e Exercise) skippedSteps(j userlock.Judged) bool {
+	race := slices.IndexFunc(j.Findings, func(f userlock.Finding) bool { return f.Race == e.Race })
+	return e.Steps != nil && race >= 0 && race+1 < len(j.Findings) && j.Findings[race+1].Step != rulesOfStep(1)
 }
 
 // isRule reports whether a name is a rule of the contract, and not a race.
