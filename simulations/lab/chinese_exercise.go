@@ -27,6 +27,18 @@ var _ = translate.Add(translate.Table{
 	"go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds().":             "go-redis 把 time.Duration 按纳秒发送，而 PX 和 PEXPIRE 需要 ttl.Milliseconds()。",
 	"go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil).": "响应为 nil 时，go-redis 返回错误 redis.Nil，要用 errors.Is(err, redis.Nil) 判断。",
 	"Lua counts from 1: the first key is KEYS[1], and the first argument is ARGV[1].":                    "Lua 的下标从 1 开始：第一个 key 是 KEYS[1]，第一个参数是 ARGV[1]。",
+
+	`Lua writes "not equal" as ~=, and does not know !=.`:                                                                                                                                                     "Lua 的“不等于”写作 ~=，不能写 !=。",
+	"A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0.":                                                                             "脚本结束时没有 return，响应就是 nil，go-redis 会返回错误 redis.Nil。请在脚本末尾加上 return 0。",
+	"Unlock waits until renew has returned, and renew still waits for its next renewal. A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done.": "Unlock 要等 renew 返回，而 renew 还在等下一次续期。time.Sleep 和 ticker 都感知不到 context 已被取消，请改用 select，同时等待 Done。",
+
+	aboutExplain: "函数 explain 在 input.go 里：Redis 版本太低、不支持某条命令时，它在错误里补充所需的版本。你的锁可以不用它。",
+	"%s is still the starter: there is nothing to reset. Next: %s": "$1 仍然是起始代码，不需要恢复。下一步：$2",
+})
+
+// The error for a REDIS_URL without a host.
+var _ = translate.Add(translate.Table{
+	"REDIS_URL has no host: name the server, as in redis://localhost:6379": "REDIS_URL 缺少主机名：请写明服务器，例如 redis://localhost:6379",
 })
 
 // The tasks, as the starters have them.

@@ -59,7 +59,18 @@ func (l *Lab) compare(args []string) error {
 	if quality == asGood {
 		quality += explainMissingGet(e, files, answer)
 	}
-	return l.print(markdown.Diff(diff) + quality + l.pointToStage(e))
+	return l.print(markdown.Diff(diff) + describeExplain(diff) + quality + l.pointToStage(e))
+}
+
+const aboutExplain = "The function explain is in input.go. If Redis is too old for a command, it adds the required version to the error. " +
+	"Your lock does not need it."
+
+// describeExplain says what explain is if the changes show a call of it, because they do not show its definition.
+func describeExplain(diff string) string {
+	if !strings.Contains(diff, "explain(err)") {
+		return ""
+	}
+	return "\n" + aboutExplain + "\n"
 }
 
 func answerName(e workshop.Exercise) string {

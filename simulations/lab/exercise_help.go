@@ -3,6 +3,8 @@ package lab
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations"
@@ -109,6 +111,11 @@ func (l *Lab) reset(args []string) error {
 	e, err := workshop.Find(args[0])
 	if err != nil {
 		return err
+	}
+	files, noFiles := e.ReaderFiles(l.Root)
+	starter, noStarter := e.Starter(l.Root)
+	if noFiles == nil && noStarter == nil && maps.EqualFunc(files, starter, slices.Equal) {
+		return l.print(fmt.Sprintf("`%s` is still the starter: there is nothing to reset. Next: `%s`\n", l.editedFile(e), exerciseCommand(e)))
 	}
 	kept, err := e.Reset(l.Root)
 	for _, file := range kept {

@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
@@ -17,7 +18,7 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-// exerciseResult is all that make exercise prints: the steps, what has failed, and what to type next.
+// exerciseResult is all that make exercise prints: the task until it is solved, the steps, what has failed, and what to type next.
 func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j userlock.Judged, colours markdown.Colours) string {
 	if j.Compiler != "" {
 		return j.Compiler + "\n"
@@ -28,7 +29,7 @@ func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j us
 		return markdown.Render(text.String()+l.handlerResult(e, request, j), colours)
 	}
 	whole := request.Race+request.Schedule == ""
-	if whole && !j.Done() && translate.Chinese() { // the file has the task only in English
+	if whole && !j.Done() { // it comes first, so that a small screen keeps the result
 		task, _ := e.Task(l.Root) // the result is useful without it
 		text.WriteString(task)
 	}
@@ -77,7 +78,8 @@ func stepList(j userlock.Judged) (text string) {
 		case f.Rules > 0 && f.Verdict == verdict.Holds:
 			size = ", " + plural(f.Rules, "rule")
 		case f.Schedules > 0 && f.Verdict == verdict.Holds:
-			size = fmt.Sprintf("\n        %s schedules; each keeps these promises:\n        %s", drawing.Thousands(f.Schedules), list(f.Checked))
+			promises := judge.Names(f.Checked, f.Bounds != nil && f.Bounds.OnlyCrashes)
+			size = fmt.Sprintf("\n        %s schedules; each keeps these promises:\n        %s", drawing.Thousands(f.Schedules), strings.Join(promises, ", "))
 		}
 		text += fmt.Sprintf("%-7s %s%s\n", result, f.Step, size)
 	}

@@ -25,3 +25,19 @@ func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 		require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 80, line)
 	}
 }
+
+func TestTaskIsPrintedUntilItIsSolved(t *testing.T) {
+	lab := newLab(t)
+	for _, e := range workshop.Exercises() {
+		task, err := e.Task(lab.Root)
+		require.NoError(t, err)
+		first, _, _ := strings.Cut(task, "\n")
+		printsTask := func(request workshop.Request, result verdict.Verdict) bool {
+			text := lab.exerciseResult(e, request, userlock.Judged{Findings: []userlock.Finding{{Step: "the contract", Verdict: result}}}, false)
+			return strings.Contains(strings.Join(strings.Fields(text), " "), first)
+		}
+		require.True(t, printsTask(workshop.Request{}, verdict.Broken), e.Title)
+		require.False(t, printsTask(workshop.Request{}, verdict.Holds), e.Title)
+		require.False(t, printsTask(workshop.Request{Race: e.Race}, verdict.Broken), e.Title)
+	}
+}

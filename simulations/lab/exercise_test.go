@@ -104,6 +104,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	text = run(nil, "exercise", "3")
 	require.Contains(t, text, "6,018 schedules; each keeps these promises:\n          owner-only\n")
 	require.Contains(t, text, "  Compare: make compare3\n  Next:    make stage3 SHOW=change\n")
+	require.Contains(t, text, "no-orphan (crashes only)")
 	require.NotContains(t, text, "Not tried", "leases end in this exercise")
 	require.NotContains(t, text, "clock")
 	require.Equal(t, "Your lock is the same as the answer, except for comments.\n", run(nil, "compare", "3"))
@@ -114,7 +115,10 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	require.Contains(t, run(nil, "reset", "3"), "kept: stage3_lua/exercise/lock.go.yours1\n")
 	require.FileExists(t, filepath.Join(folder, "unlock.lua.yours1"))
 	require.NoFileExists(t, filepath.Join(folder, "unlock.lua"))
-	require.Contains(t, run(nil, "compare", "3"), "+   return unlock.Run(")
+	require.Contains(t, run(nil, "reset", "3"), "nothing to reset")
+	text = run(nil, "compare", "3")
+	require.Contains(t, text, "+   return unlock.Run(")
+	require.Contains(t, text, "The function explain is in input.go.")
 }
 
 // An answer with SetNX is correct. No lease ends before exercise 3, and the output says so.
@@ -131,8 +135,11 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	require.Regexp(t, set, answer)
 	answer = set.ReplaceAllString(answer, "return l.client.SetNX(ctx, key(l.name), token, ttl).Result()\n}")
 	require.NoError(t, os.WriteFile(file, []byte(answer), 0o644))
-	require.Contains(t, lab.run(nil, "exercise", "2"), "Not tried: a lease that ends while its holder is slow.")
-	text := lab.run(nil, "compare", "2")
+	text := lab.run(nil, "exercise", "2")
+	require.Contains(t, text, "Not tried: a lease that ends while its holder is slow.")
+	require.Contains(t, text, "no-orphan (crashes only)")
+	text = lab.run(nil, "compare", "2")
+	require.NotContains(t, text, "explain", "the changes do not show it")
 	require.Contains(t, text, "as good as the answer")
 	require.Contains(t, strings.Join(strings.Fields(text), " "), "(a key of another type; a command sent twice)")
 
@@ -142,7 +149,7 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	require.NotContains(t, text, "also correct")
 }
 
-// A lock without Context survives all races of exercise 5, and the explorer finds a schedule that breaks it.
+// A lock without Context survives the race of exercise 5, and the explorer finds a schedule that breaks it.
 func TestExerciseReplaysSchedule(t *testing.T) {
 	lab := copyLab(t)
 	right, err := workshop.Exercises()[4].Solution(lab.Root)
