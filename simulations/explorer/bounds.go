@@ -25,6 +25,9 @@ type Bounds struct {
 	// for the promises of a lock without Lock, which need not handle a lost reply.
 	OnlyCrashes bool
 
+	// ExcuseDelays has promises for which a delay of up to one TTL is no violation, so that it cannot hide a worse one.
+	ExcuseDelays []judge.Invariant
+
 	// OnlyPauses limits the faults to pauses: of a process, after Redis has executed its command.
 	OnlyPauses bool
 

@@ -16,10 +16,9 @@ type execution struct {
 	options
 	bounds        Bounds
 	lock          preflight.Result
-	anyExpiries   bool          // the schedule may come from a game or an exploration with any limit on expiries
-	work          time.Duration // stretched for the lease of the lock
-	countsReplies bool          // see Counts of locks.Subject
-	view          world.View    // after the last step
+	anyExpiries   bool       // the schedule may come from a game or an exploration with any limit on expiries
+	countsReplies bool       // see Counts of locks.Subject
+	view          world.View // after the last step
 
 	schedule     string // the steps so far
 	lastProcess  string // executed the last step; "" if time has passed since
@@ -32,10 +31,11 @@ type execution struct {
 
 func newExecution(w *world.World, lock preflight.Result, bounds Bounds) *execution {
 	steps := w.ByStep(func(p *world.Process) { program(p, lock) })
-	x := &execution{Steps: steps, bounds: bounds, lock: lock, countsReplies: w.Counts, work: w.Stretched(work)}
+	x := &execution{Steps: steps, bounds: bounds, lock: lock, countsReplies: w.Counts}
 	if bounds.OnlyCrashes {
 		x.IgnoreLostReplies()
 	}
+	x.ExcuseDelays(bounds.ExcuseDelays)
 	x.view = x.View()
 	return x
 }

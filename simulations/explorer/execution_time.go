@@ -128,7 +128,7 @@ func (x *execution) delayedByTime(a world.ProcessView) bool {
 	switch {
 	case a.Stopped || !canStep(a) || notStarted(a) && !x.lock.Waits:
 		return false
-	case a.Steps[0] != world.Write || !x.lock.Renews || x.view.Now-a.Entered >= x.work:
+	case a.Steps[0] != world.Write || !x.lock.Renews || worked(a, x.view.Now, x.lock):
 		return true
 	}
 	return x.lock.Waits && x.alone(a)

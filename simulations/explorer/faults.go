@@ -29,7 +29,7 @@ func (b Bounds) allows(f FaultStep) bool {
 // of the view that state.worldView restores.
 func (x *execution) makesDifference(fault sim.Fault, a world.ProcessView, step string) bool {
 	if step == world.Write { // see slowRenewal
-		return fault == sim.SlowReply && x.renews(&a) && len(a.Steps) == 1 && x.view.Now-a.Entered < work && !x.hasRival(a)
+		return fault == sim.SlowReply && x.renews(&a) && len(a.Steps) == 1 && !worked(a, x.view.Now, x.lock) && !x.hasRival(a)
 	}
 	switch fault {
 	case sim.LateRequest:

@@ -13,7 +13,6 @@ const (
 	ttl       = world.TTL
 	shortTTL  = 2 * time.Second // it ends before the first renewal of a lease of ttl
 	waitLimit = 15 * time.Second
-	work      = 3 * time.Second // a holder may work for so long without an expiry: one renewal
 )
 
 // program is what each process does: it acquires the lock, and waits for it if it can; it writes, which
@@ -31,6 +30,11 @@ func program(p *world.Process, lock preflight.Result) {
 	if uncertain(p.Unlock()) {
 		_ = p.Unlock()
 	}
+}
+
+// worked reports whether a holder has worked for as long as it may without an expiry, which is enough for one renewal.
+func worked(a world.ProcessView, now time.Duration, lock preflight.Result) bool {
+	return now-a.Entered >= lock.Lease*3/10
 }
 
 // firstAttempt asks for a shorter lease if its request will be late, because only then can that request shorten the

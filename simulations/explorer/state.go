@@ -90,7 +90,7 @@ func (x *execution) publicState(a world.ProcessView, owns bool) (p publicState) 
 		p.commands++
 	}
 	p.awaits = int8(a.Awaits)
-	p.calls, p.waits, p.inside, p.worked = a.Calls, a.Waits, a.Inside, p.writes > 0 && now-a.Entered >= work
+	p.calls, p.waits, p.inside, p.worked = a.Calls, a.Waits, a.Inside, p.writes > 0 && worked(a, now, x.lock)
 	p.paused, p.justPaused = a.Stopped, a.Stopped && a.StoppedAt == now
 	p.lost, p.lostRequest = a.Lost, a.LostOne
 	p.givesBack, p.owned, p.exposed, p.piped = a.GivesBack, a.Owned, a.Exposed, a.Piped

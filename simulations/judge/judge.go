@@ -26,14 +26,14 @@ type Judge struct {
 	about      []Invariant // a violation of these ends the run; the first is that of the scenario
 	violations []Violation
 
-	owner       *Holder       // the process that owns the key on most servers
-	ownedSince  time.Duration // and is running
-	epoch       int           // counts the acquisitions
-	lastWriter  int           // the newest epoch that wrote to the resource
-	fence       int64         // the newest fencing token that the resource has seen
-	free        freeTime
-	onlyCrashes bool          // see IgnoreLostReplies
-	maxFree     time.Duration // how long the lock may be free
+	owner      *Holder       // the process that owns the key on most servers
+	ownedSince time.Duration // and is running
+	epoch      int           // counts the acquisitions
+	lastWriter int           // the newest epoch that wrote to the resource
+	fence      int64         // the newest fencing token that the resource has seen
+	free       freeTime
+	excused    []Invariant   // see ExcuseDelays
+	maxFree    time.Duration // how long the lock may be free
 
 	lateEpoch int // the last epoch whose key a late request has left behind
 
@@ -65,9 +65,21 @@ func (j *Judge) Watch(h *Holder) { j.holders = append(j.holders, h) }
 
 // IgnoreLostReplies limits NoOrphan to its first half: a crash blocks the lock for one TTL at most. A released lock
 // must not send commands for ever in any case.
-func (j *Judge) IgnoreLostReplies() { j.onlyCrashes = true }
+func (j *Judge) IgnoreLostReplies() { j.excused = append(j.excused, NoOrphan) }
 
-// crashConflicts are the conflicts of that half.
+// ExcuseDelays accepts violations of these promises that only delay a process, by one lease at most.
+func (j *Judge) ExcuseDelays(promises []Invariant, lease time.Duration) {
+	if j.excused = append(j.excused, promises...); slices.Contains(promises, BoundedWait) {
+		j.maxFree = lease + Promptly
+	}
+}
+
+// delays are the conflicts that only delay a process, if no other conflict follows.
+var delays = []trace.ConflictKind{
+	trace.OwnKey, trace.NotReleased, trace.WaitTooLong, trace.GaveUpEarly, trace.FalseLoss, trace.NeedlessLoss, trace.ReleaseDenied,
+}
+
+// crashConflicts are the conflicts of the first half of NoOrphan.
 var crashConflicts = []trace.ConflictKind{trace.OutlivesOwner, trace.HeldByDead, trace.NeverExpires}
 
 // IsCrashConflict reports whether a run ends with a lock that outlives a crash for too long.
@@ -79,7 +91,7 @@ func IsCrashConflict(run trace.Trace) bool {
 // the event number against, if that is not 0. Only the first violation of each promise counts.
 func (j *Judge) violate(what Invariant, conflict trace.ConflictKind, h *Holder, against int, format string, args ...any) {
 	known := slices.ContainsFunc(j.violations, func(v Violation) bool { return v.Invariant == what })
-	if known || what == NoOrphan && j.onlyCrashes && conflict != trace.SendsAfterEnd && !slices.Contains(crashConflicts, conflict) {
+	if known || slices.Contains(j.excused, what) && slices.Contains(delays, conflict) {
 		return
 	}
 	if conflict != "" && slices.Contains(j.about, what) {

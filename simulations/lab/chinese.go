@@ -158,6 +158,7 @@ var _ = translate.Add(translate.Table{
 	"on your server":       "你的服务器",
 	"The lock is judged only in real time, because %s.": "这把锁只能用真实时间检验：$1。",
 	"in real time":               "真实时间",
+	"%s (apart from delays)":     "$1（延迟除外）",
 	"everyday use":               "日常用法",
 	"what happens":               "发生了什么",
 	"the race is only simulated": "这个场景只在模拟环境里运行",

@@ -80,6 +80,7 @@ type (
 		Convention bool              `json:"convention,omitempty"`
 		Bounds     *jsonBounds       `json:"bounds,omitempty"`
 		Promises   []judge.Invariant `json:"promises,omitempty"`
+		Excused    []judge.Invariant `json:"delays_excused,omitempty"`
 		Schedules  int               `json:"schedules,omitempty"`
 
 		Verdict verdict.Verdict `json:"verdict"`
@@ -152,6 +153,7 @@ func jsonSteps(findings ...[]userlock.Finding) []jsonStep {
 			step.Schedules = 0
 		}
 		if f.Bounds != nil {
+			step.Excused = f.Bounds.ExcuseDelays
 			step.Bounds = &jsonBounds{f.Bounds.Actors, max(0, f.Bounds.Expiries), f.Bounds.Faults}
 		}
 		steps = append(steps, step)

@@ -146,10 +146,10 @@ func explorations(c userlock.Conclusion) (text string) {
 			bounds = f.Bounds.String()
 			text += fmt.Sprintf("\nE%s:\n\n", strings.TrimPrefix(bounds, "e"))
 		}
-		checked := strings.Join(judge.Names(f.Checked, f.Bounds.OnlyCrashes), ", ")
+		checked := promiseNames(f, f.Checked...)
 		switch f.Verdict {
 		case verdict.Broken:
-			lines += fmt.Sprintf("BROKEN  %s, after %s\n", f.Invariant, plural(f.Schedules, "schedule"))
+			lines += fmt.Sprintf("BROKEN  %s, after %s\n", promiseNames(f, f.Invariant), plural(f.Schedules, "schedule"))
 		case verdict.Holds:
 			line := fmt.Sprintf("holds   %s, %s\n", checked, plural(f.Schedules, "schedule"))
 			if drawing.Width(line) > markdown.Width-2 {
@@ -166,6 +166,17 @@ func explorations(c userlock.Conclusion) (text string) {
 	return text
 }
 
+// promiseNames lists promises as an exploration has checked them.
+func promiseNames(f userlock.Finding, promises ...judge.Invariant) string {
+	names := judge.Names(promises, f.Bounds.OnlyCrashes)
+	for i, promise := range promises {
+		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
+			names[i] = translate.Text(string(promise) + " (apart from delays)")
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
 // replayLockCommand returns the command that repeats the run of a finding. If that is neither a race nor a schedule, a
 // violation is repeated by judging the lock again, and other findings have no command.
 func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding) string {
@@ -176,7 +187,7 @@ func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Fin
 		return ""
 	}
 	promises := ""
-	if f.Bounds != nil && (len(f.Checked) < len(c.Explorations[0].Checked) || f.Bounds.OnlyCrashes != c.Explorations[0].Bounds.OnlyCrashes || lock.Bounds.Check != nil) {
+	if f.Bounds != nil && (len(f.Checked) < len(c.Explorations[0].Checked) || f.Bounds.ExcuseDelays != nil || lock.Bounds.Check != nil) {
 		if promises = string(f.Invariant); f.Invariant == judge.Sound { // which every run checks
 			promises = commands.List(f.Checked)
 		}

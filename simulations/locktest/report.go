@@ -50,7 +50,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 		t.Run(string(promise), func(t *testing.T) {
 			t.Helper()
 			for _, f := range c.Explorations {
-				if f.Verdict != verdict.Broken && slices.Contains(f.Checked, promise) {
+				if f.Verdict != verdict.Broken && slices.Contains(f.Checked, promise) && !slices.Contains(f.Bounds.ExcuseDelays, promise) {
 					t.Log(translate.Text(describe(f)))
 				}
 			}

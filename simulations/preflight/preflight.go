@@ -6,6 +6,7 @@ package preflight
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -23,6 +24,8 @@ type Result struct {
 	Waits  bool // it has Lock(ctx, ttl)
 	Odd    bool // it rounds its leases to seconds, and reports their loss: test it with fractional seconds
 	Renews bool // it has a watchdog: it sends commands while its holder works
+
+	Lease time.Duration // that it sets for world.TTL, by the field of the same name in locks.Subject
 
 	Admission *locks.Admission // for the field of the same name in locks.Subject
 
@@ -57,7 +60,7 @@ func Check(t *testing.T, subject locks.Subject) Result {
 }
 
 func check(t *testing.T, subject locks.Subject) (seen Result) {
-	seen.Admission = subject.Admission
+	seen.Admission, seen.Lease = subject.Admission, subject.LeaseOf(world.TTL)
 	sample, client := subject.SampleAndClient()
 	if reason := bubble.OwnClient(sample, client); reason != "" {
 		seen.notJudged(reason)

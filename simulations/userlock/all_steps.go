@@ -1,12 +1,9 @@
 package userlock
 
 import (
-	"slices"
-
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/races"
-	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/realredis"
@@ -58,9 +55,9 @@ func (s *session) replayStep() step {
 		}
 	}
 	all := []explorer.Bounds{s.Bounds}
-	if slices.Contains(s.Bounds.Check, judge.NoOrphan) { // its other half would hide a worse violation: see nextBounds
+	if s.Bounds.Check != nil { // a delay would hide a worse violation: see nextBounds
 		all = append(all, s.Bounds)
-		all[0].OnlyCrashes = true
+		all[0].ExcuseDelays = s.Bounds.Check
 	}
 	return s.singleStep(all)
 }

@@ -12,7 +12,7 @@ var _ = translate.Add(translate.Table{
 	meanings[TwoHolders]: "不要使用这把锁：两个进程可能同时持有锁，或者同时写入。",
 	meanings[Failure]:    "这把锁还不能使用：正常使用就会失败。",
 	meanings[Blocked]:    "影响结论的检查没有发现两个持有者，但锁或者等待者可能一直阻塞。",
-	meanings[Delay]:      "这些问题只会让进程多等一会儿，最多一个 TTL。影响结论的检查没有发现两个持有者，也没有发现锁一直阻塞。",
+	meanings[Delay]:      "在试过的运行里，这些问题只会让进程多等一会儿，最多一个 TTL。影响结论的检查没有发现两个持有者。",
 	"Some checks did not run, so the lock may have worse bugs.": "有些检查没有运行，所以这把锁可能还有更严重的问题。",
 	"Stage %s shows how to prevent this: %s":                    "第 $1 阶段演示了如何避免：$2",
 	"The lock %s shows how to prevent this: %s":                 "锁 $1 演示了如何避免：$2",

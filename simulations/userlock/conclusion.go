@@ -94,8 +94,10 @@ func (c Conclusion) worstViolations() (worst []Finding) {
 	if c.Crash != "" {
 		all = append(all, Finding{Race: c.Last().Race, Verdict: verdict.Broken, Invariant: judge.Sound, Message: c.Crash, Story: c.Crash + "\n"})
 	}
-	for _, rule := range c.Rules {
-		all = append(all, rule.asViolation())
+	if slices.ContainsFunc(c.Races, Finding.hasVerdict) { // otherwise, the simulation cannot run this lock
+		for _, rule := range c.Rules {
+			all = append(all, rule.asViolation())
+		}
 	}
 	all = slices.DeleteFunc(all, func(f Finding) bool { return !c.isViolation(f) })
 	slices.SortStableFunc(all, compareSeverity)

@@ -37,7 +37,8 @@ func (f Finding) Consequence() Consequence {
 			return Delay
 		}
 	case judge.BoundedWait:
-		if last.Conflict.Kind == trace.StillWaiting || f.Race == races.NoWakeUp.Name {
+		excused := f.Race == races.NoWakeUp.Name || f.Bounds != nil && slices.Contains(f.Bounds.ExcuseDelays, f.Invariant)
+		if last.Conflict.Kind == trace.StillWaiting || excused { // a delay was not enough to break it
 			return Blocked
 		}
 		return Delay

@@ -36,7 +36,7 @@ var expectedVerdicts = []struct {
 	{folder: "counter", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Holds},
 	{folder: "counter", promises: only(judge.NoOrphan), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "crashes"},
 	{folder: "blocked_pop", promises: safety, faults: 1, verdict: verdict.Holds},
-	{folder: "dead_waiter", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "the lock was free for"},
+	{folder: "dead_waiter", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "the lock was free for", consequence: Blocked},
 	{folder: "nanoseconds", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "time_as_argument", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "redis_time", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
@@ -57,7 +57,7 @@ var expectedVerdicts = []struct {
 	{folder: "fair_queue", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "fair_queue", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "reply lost"},
 	{folder: "random_delay", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
-	{folder: "late_subscription", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "the lock was free for 10s"},
+	{folder: "late_subscription", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "the lock was free for 10s", consequence: Delay},
 	{folder: "watchdog", verdict: verdict.Holds},
 	{folder: "endless_watchdog", promises: only(judge.NoOrphan), verdict: verdict.Broken, shows: "still sends commands"},
 	{folder: "heartbeat", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Broken, shows: "<- too early"},
@@ -102,6 +102,9 @@ func TestExpectedVerdicts(t *testing.T) {
 			require.Equal(t, test.verdict, c.Verdict, "%s\n%s", c.Reason, story)
 			require.Contains(t, c.Reason, test.reason)
 			require.Contains(t, story, test.shows)
+			if test.consequence != "" {
+				require.Equal(t, test.consequence, c.Violations[0].Consequence(), story)
+			}
 			if test.broken != "" {
 				require.Equal(t, only(test.broken), c.Broken, story)
 			} else if test.verdict == verdict.Broken {

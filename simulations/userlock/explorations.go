@@ -64,9 +64,9 @@ func nextBounds(bounds explorer.Bounds, found Finding, first bool) (next explore
 		return bounds, true
 	case found.Verdict != verdict.Broken:
 		return bounds, false
-	case found.Invariant == judge.NoOrphan && !bounds.OnlyCrashes && found.Consequence() == Delay: // the lock may also stay blocked
-		bounds.OnlyCrashes = true
-		return bounds, true
+	case found.Consequence() == Delay && !slices.Contains(bounds.ExcuseDelays, found.Invariant): // the lock may also stay blocked
+		bounds.ExcuseDelays = append(slices.Clone(bounds.ExcuseDelays), found.Invariant)
+		return bounds, found.Run.Schedule != ""
 	case len(rest) < len(bounds.Check):
 		bounds.Check = rest
 		return bounds, len(rest) > 0

@@ -14,7 +14,7 @@ var meanings = map[Consequence]string{
 	TwoHolders: "Do not use this lock: two processes can hold it, or write, at the same time.",
 	Failure:    "Do not use this lock yet: it fails in ordinary use.",
 	Blocked:    "No check that counts found two holders, but the lock or a waiter can stay blocked.",
-	Delay:      "These violations only delay a process, by one TTL at most. No check that counts found two holders, or a lock that stays blocked.",
+	Delay:      "In the runs that were tried, these violations only delay a process, by one TTL at most. No check that counts found two holders.",
 }
 
 const (

@@ -53,6 +53,11 @@ func (s *Steps) Interactions() int { return s.runtime.Interactions() }
 // IgnoreLostReplies limits the promise no-orphan to crashes.
 func (s *Steps) IgnoreLostReplies() { s.judge.IgnoreLostReplies() }
 
+// ExcuseDelays accepts delays of up to one lease for these promises.
+func (s *Steps) ExcuseDelays(promises []judge.Invariant) {
+	s.judge.ExcuseDelays(promises, s.clock.Scaled(TTL))
+}
+
 // Judge judges the state after a step.
 func (s *Steps) Judge() {
 	s.judge.Step(
