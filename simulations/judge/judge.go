@@ -34,6 +34,7 @@ type Judge struct {
 	free       freeTime
 	excused    []Invariant   // see ExcuseDelays
 	maxFree    time.Duration // how long the lock may be free
+	handoff    time.Duration // the same, unless a wake-up was lost
 
 	lateEpoch int // the last epoch whose key a late request has left behind
 
@@ -52,7 +53,7 @@ type Driver interface {
 func New(key string, start time.Time, slack time.Duration, servers []Redis, about []Invariant) *Judge {
 	j := &Judge{
 		clock: func() time.Duration { return time.Since(start) },
-		slack: slack, key: key, about: about, maxFree: Promptly, trace: make(trace.Trace, 0, 16),
+		slack: slack, key: key, about: about, maxFree: Promptly, handoff: Promptly, trace: make(trace.Trace, 0, 16),
 	}
 	for _, s := range servers {
 		j.nodes = append(j.nodes, &node{Redis: s, start: start, owners: map[string]*Holder{}})
@@ -70,7 +71,7 @@ func (j *Judge) IgnoreLostReplies() { j.excused = append(j.excused, NoOrphan) }
 // ExcuseDelays accepts violations of these promises that only delay a process, by one lease at most.
 func (j *Judge) ExcuseDelays(promises []Invariant, lease time.Duration) {
 	if j.excused = append(j.excused, promises...); slices.Contains(promises, BoundedWait) {
-		j.maxFree = lease + Promptly
+		j.maxFree, j.handoff = lease+Promptly, lease+Promptly
 	}
 }
 

@@ -118,7 +118,7 @@ func (j *Judge) updateOwner() {
 		h.Epoch, h.Acquired = j.epoch, j.clock()
 		h.Owned, h.HadLock, h.TakenBy = true, false, nil
 		h.Lost, h.Knows, h.Has, h.GivesBack, h.GaveBack = false, false, false, false, 0
-		j.maxFree = Promptly
+		j.maxFree = j.handoff
 	}
 }
 

@@ -10,9 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
+	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
 
@@ -111,7 +112,8 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 			require.Equal(t, []judge.Invariant{judge.OwnerOnly, judge.NoOrphan}, r.Kept)
 			require.Equal(t, "lock:{order}", r.Key)
 			require.Equal(t, 44, r.Explorations[0].Schedules)
-			require.Len(t, r.Races, len(simulations.Scenarios()))
+			require.Len(t, r.Races, len(races.All()))
+			require.Contains(t, r.Tested, "14 races.")
 			require.NotEmpty(t, r.Rules)
 			require.Equal(t, jsonStep{Race: "handoff", Verdict: "not applicable", Reason: "the lock has no Lock(ctx, ttl)"}, r.Races[3])
 			require.Contains(t, r.Races, jsonStep{Race: "overrun", Verdict: verdict.Broken, Promise: judge.Exclusion,
@@ -121,6 +123,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 			require.Equal(t, verdict.Broken, r.Verdict)
 			require.Equal(t, []judge.Invariant{judge.OwnerOnly}, r.Broken)
 			violation := r.Violations[0]
+			require.Equal(t, []any{userlock.TwoHolders, "3"}, []any{r.Consequence, violation.Solution})
 			require.Equal(t, "A deleted the lock that B holds", violation.Text)
 			require.Equal(t, "make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA", violation.Replay)
 			require.Contains(t, violation.Timeline, "<- was B's")

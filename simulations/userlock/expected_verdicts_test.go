@@ -21,6 +21,7 @@ var expectedVerdicts = []struct {
 	expiries, faults int               // as in explorer.Bounds
 	verdict          verdict.Verdict
 	broken           judge.Invariant // for Broken without promises
+	consequence      Consequence     // for Broken; "": any
 	reason           string          // for NotJudged: a part of it
 	shows            string          // for Broken: a part of the timeline
 

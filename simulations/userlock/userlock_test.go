@@ -227,7 +227,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	require.Contains(t, judged.Crash, "panic: no")
 	c := judged.Conclude(lock)
 	require.Equal(t, verdict.Broken, c.Verdict)
-	require.Equal(t, []judge.Invariant{judge.Sound, judge.OwnerOnly}, c.Broken)
+	require.Equal(t, []judge.Invariant{judge.OwnerOnly, judge.Sound}, c.Broken)
 	require.Len(t, c.Explorations, 2)
 	require.Equal(t, verdict.Broken, c.Explorations[0].Verdict)
 	require.Empty(t, c.Explorations[1].Verdict, "it has ended the process")
@@ -248,7 +248,7 @@ func TestRuleThatABubbleCannotRun(t *testing.T) {
 	judged, err := lock.Run(t.Context(), root, nil)
 	require.NoError(t, err)
 	c := judged.Conclude(lock)
-	require.Equal(t, verdict.Holds, c.Verdict)
+	require.Equal(t, verdict.NotJudged, c.Verdict)
 	for _, f := range c.Rules {
 		if f.RuleName == "two names" {
 			require.Equal(t, verdict.NotJudged, f.Verdict, "%+v", f)

@@ -153,7 +153,7 @@ var answers = []answer{
 		edit{"\tdeleted, err := unlock.Run(", "\tl.wire.Lock()\n\tdefer l.wire.Unlock()\n\tdeleted, err := unlock.Run("},
 		edit{"\textended, err := extend.Run(", "\tl.wire.Lock()\n\textended, err := extend.Run("},
 		edit{"\tswitch {\n", "\tl.wire.Unlock()\n\tswitch {\n"})},
-	{exercise: 5, name: "a lease that starts at the reply", breaks: "partition", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "a lease that starts at the reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
 		edit{"token, sent := rand.Text(), time.Now()", "token := rand.Text()"}, edit{"ttl, sent))", "ttl, time.Now()))"},
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
 	{exercise: 5, name: "a renewal that counts from its reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
