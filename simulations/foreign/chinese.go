@@ -3,28 +3,26 @@ package foreign
 import "redislocklab/simulations/translate"
 
 const (
-	neededClient = "这里只支持 go-redis v9，请 import github.com/redis/go-redis/v9"
-	neededNew    = "需要函数 New(client redis.UniversalClient, name string)，返回值要有方法 TryLock(context.Context, time.Duration) (bool, error) 和 " +
-		"Unlock(context.Context) error；或者函数 Subject() locks.Subject，见 "
+	neededNew = "需要函数 New(client redis.UniversalClient, name string)，返回值要有方法 TryLock(context.Context, time.Duration) (bool, error) 和 " +
+		"Unlock(context.Context) error；或者函数 Subject() locks.Subject"
 )
 
 // Why a lock cannot be built. Messages of the compiler and of the go command stay as they are.
 var _ = translate.Add(translate.Table{
 	"Go cannot download a module; check the network and GOPROXY: %s": "Go 无法下载模块，请检查网络和 GOPROXY：$1",
-	"there is no folder %s":                                             "没有目录 $1",
-	"%s is a file; LOCK must be the folder of a package":                "$1 是文件，LOCK 必须是 package 所在的目录",
-	"%s cannot be read":                                                 "无法读取 $1",
-	"%s has no Go files; LOCK must be the folder of the lock's package": "$1 里没有 Go 文件，LOCK 必须是锁的 package 所在的目录",
-	"%s has no Go files except tests":                                   "$1 里除了测试没有 Go 文件",
-	"%s uses cgo, and cannot be built once for each process":            "$1 使用了 cgo，无法为每个进程单独编译",
-	"%s is a package main, which cannot be imported; LOCK must be the folder of the lock's package":                                      "$1 是 package main，不能 import；LOCK 必须是锁的 package 所在的目录",
-	"the lock needs Go %s, but this is %s":                                                                                               "这把锁需要 Go $1，当前版本是 $2",
-	"the lock uses %s, and the judge needs go-redis v9: import github.com/redis/go-redis/v9":                                             "这把锁使用 $1，" + neededClient,
-	"the lock uses %s, and the judge needs go-redis v9: import github.com/redis/go-redis/v9 instead, which has the same commands":        "这把锁使用 $1，" + neededClient + "，命令相同",
-	"the lock uses %s, and the judge needs go-redis v9: import github.com/redis/go-redis/v9 instead, and pass a context to each command": "这把锁使用 $1，" + neededClient + "，并且给每条命令传入 context",
-	"Subject is %s; it must be func() locks.Subject":                                                                                     "Subject 的类型是 $1，必须是 func() locks.Subject",
-	"package %s has no function %s; " + wanted + " %s":                                                                                   "package $1 没有函数 $2；" + neededNew + "$3",
-	"%s is %s; " + wanted + " %s":                                        "$1 的类型是 $2；" + neededNew + "$3",
-	"%s returns %s, which has no method %s; " + wanted + " %s":           "$1 返回 $2，它没有方法 $3；" + neededNew + "$4",
-	"%s returns %s, whose method %s has another type; " + wanted + " %s": "$1 返回 $2，它的方法 $3 类型不符；" + neededNew + "$4",
+	"there is no folder %s":                                                "没有目录 $1",
+	"%s is a file; LOCK must be the folder of a package":                   "$1 是文件，LOCK 必须是 package 所在的目录",
+	"%s cannot be read":                                                    "无法读取 $1",
+	"%s has no Go files; LOCK must be the folder of the lock's package":    "$1 里没有 Go 文件，LOCK 必须是锁的 package 所在的目录",
+	"%s has no Go files except tests":                                      "$1 里除了测试没有 Go 文件",
+	"%s uses %s, and cannot be built once for each process":                "$1 使用了 $2，无法为每个进程单独编译",
+	"%s is a package main, which cannot be imported":                       "$1 是 package main，不能 import",
+	"the lock needs Go %s, but this is %s":                                 "这把锁需要 Go $1，当前版本是 $2",
+	"the lock uses %s instead of go-redis v9":                              "这把锁使用 $1，而不是 go-redis v9",
+	"there is no file %s":                                                  "没有文件 $1",
+	"Subject is %s; it must be func() locks.Subject":                       "Subject 的类型是 $1，必须是 func() locks.Subject",
+	"package %s has no function %s; " + wanted + " (%s)":                   "package $1 没有函数 $2；" + neededNew + "（见 $3）",
+	"%s is %s; " + wanted + " (%s)":                                        "$1 的类型是 $2；" + neededNew + "（见 $3）",
+	"%s returns %s, which has no method %s; " + wanted + " (%s)":           "$1 返回 $2，它没有方法 $3；" + neededNew + "（见 $4）",
+	"%s returns %s, whose method %s has another type; " + wanted + " (%s)": "$1 返回 $2，它的方法 $3 类型不符；" + neededNew + "（见 $4）",
 })

@@ -7,12 +7,46 @@ import (
 	"slices"
 )
 
-// wanted says what the package of a lock must have. The path of manual follows.
+// wanted says what the package of a lock must have.
 const wanted = "the judge needs New(client redis.UniversalClient, name string), whose result has " +
 	"TryLock(context.Context, time.Duration) (bool, error) and Unlock(context.Context) error; " +
-	"or a function Subject() locks.Subject, as in"
+	"or a function Subject() locks.Subject"
 
 const manual = "simulations/docs/judge-your-lock.md"
+
+// refuseMethods refuses a lock that lacks what is wanted. problem says what it has instead.
+func (p *packages) refuseMethods(problem ...string) error {
+	adapter := ProgramAdapter
+	if p.acceptsClient() {
+		adapter = PackageAdapter
+	}
+	return refuseWithout(adapter, append(problem, wanted, "("+p.manual+")")...)
+}
+
+// acceptsClient reports whether the lock's package exports a function, a variable or a field for a simulated client.
+func (p *packages) acceptsClient() bool {
+	redis, err := p.Import(redisPackage)
+	if err != nil {
+		return false
+	}
+	fits := func(v *types.Var) bool {
+		return types.NewMethodSet(v.Type()).Len() > 0 &&
+			slices.ContainsFunc(clientTypes(redis), func(client types.Type) bool { return types.AssignableTo(client, v.Type()) })
+	}
+	for name, object := range p.lock.info.Defs {
+		switch object := object.(type) {
+		case *types.Func:
+			if name.IsExported() && slices.ContainsFunc(slices.Collect(object.Signature().Params().Variables()), fits) {
+				return true
+			}
+		case *types.Var:
+			if name.IsExported() && fits(object) {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 // entrypoint returns the name of the function through which the judge gets the lock: "Subject", or the constructor.
 func (p *packages) entrypoint(constructor string) (string, error) {
@@ -33,7 +67,7 @@ func (p *packages) entrypoint(constructor string) (string, error) {
 	name := cmp.Or(constructor, "New")
 	found, ok := p.lock.types.Scope().Lookup(name).(*types.Func)
 	if !ok {
-		return "", refuse("package", p.lock.Name, "has no function", name+";", wanted, p.manual)
+		return "", p.refuseMethods("package", p.lock.Name, "has no function", name+";")
 	}
 	return name, p.checkConstructor(found, clientTypes(redis), typeOf(locks, "Locker"))
 }
@@ -69,7 +103,7 @@ func (p *packages) checkConstructor(constructor *types.Func, clients []types.Typ
 	if f.TypeParams().Len() > 0 || required != 2 || f.Results().Len() != 1 ||
 		!slices.ContainsFunc(clients, func(client types.Type) bool { return types.AssignableTo(client, f.Params().At(0).Type()) }) ||
 		!types.AssignableTo(types.Typ[types.String], f.Params().At(1).Type()) {
-		return refuse(name, "is", types.TypeString(f, packageName)+";", wanted, p.manual)
+		return p.refuseMethods(name, "is", types.TypeString(f, packageName)+";")
 	}
 	lock := f.Results().At(0).Type()
 	if method, wrongType := types.MissingMethod(lock, locker.Underlying().(*types.Interface), true); method != nil {
@@ -77,7 +111,7 @@ func (p *packages) checkConstructor(constructor *types.Func, clients []types.Typ
 		if wrongType {
 			problem = "whose method " + method.Name() + " has another type"
 		}
-		return refuse(fmt.Sprintf("%s returns %s, %s;", name, types.TypeString(lock, packageName), problem), wanted, p.manual)
+		return p.refuseMethods(fmt.Sprintf("%s returns %s, %s;", name, types.TypeString(lock, packageName), problem))
 	}
 	return nil
 }

@@ -2,13 +2,16 @@
 // each simulated process, because processes share no variables. Start with Lock.Build in this file.
 //
 //   - build_env.go prepares files that only the go command sees; go_command.go runs it, and progress.go follows it.
-//   - packages.go finds and type-checks the packages of the lock, and refuses those that cannot be judged.
+//   - module.go writes the go.mod of the program, with workspace.go and vendor.go.
+//   - packages.go finds the packages of the lock, and refuses those that cannot be judged; type_check.go resolves their names.
+//   - shared.go selects the packages that are compiled only once, such as large libraries.
 //   - other_client.go refuses locks for other Redis clients.
 //   - entrypoint.go finds the function New or Subject.
 //   - state.go finds the package variables that can differ between processes.
 //   - rebuild.go writes a package for one process, with reinit.go, stand_in.go, paths.go and source.go.
 //   - program.go writes and builds the program; handler.go has its test for a handler of the ticket shop.
 //   - together.go builds one program for several locks.
+//   - adapter.go builds a lock with any client as a program of its own.
 //
 // The rebuilt packages call package standin.
 package foreign
@@ -37,11 +40,17 @@ type Lock struct {
 type Refusal struct {
 	Sentence string // the reason
 	Compiler string // the full output of the compiler, if that is the reason
+	Adapter  string // with which the lock can be judged: PackageAdapter or ProgramAdapter; "": none helps
 }
 
 func (r *Refusal) Error() string { return r.Sentence }
 
 func refuse(words ...string) error { return &Refusal{Sentence: strings.Join(words, " ")} }
+
+// refuseWithout returns a Refusal that this adapter avoids.
+func refuseWithout(adapter string, words ...string) error {
+	return &Refusal{Sentence: strings.Join(words, " "), Adapter: adapter}
+}
 
 // Program is a lock that was built together with the judge.
 type Program struct {

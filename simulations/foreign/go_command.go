@@ -48,14 +48,16 @@ func (env *buildEnv) stale(ctx context.Context, args []string) []string {
 }
 
 func (env *buildEnv) command(ctx context.Context, args []string) *exec.Cmd {
-	if args[0] != "mod" {
+	if args[0] != "mod" && args[0] != "work" {
 		args = slices.Concat(args[:1], []string{"-v", "-buildvcs=false", "-overlay=" + env.overlayFile()}, env.flags, args[1:])
 	}
 	command := exec.CommandContext(ctx, "go", args...)
 	command.Dir = env.Folder
-	command.Env = append(os.Environ(), "GOWORK=off")
-	if version.IsValid(runtime.Version()) { // do not download a newer one
-		command.Env = append(command.Env, "GOTOOLCHAIN="+runtime.Version())
+	if !env.asProject {
+		command.Env = append(command.Environ(), "GOWORK=off")
+		if version.IsValid(runtime.Version()) { // do not download a newer one
+			command.Env = append(command.Env, "GOTOOLCHAIN="+runtime.Version())
+		}
 	}
 	command.Cancel = func() error { // an interrupted go command removes its temporary files
 		if command.Process.Signal(os.Interrupt) != nil {
@@ -108,5 +110,5 @@ func downloadRefusal(text string) error {
 var (
 	failedDownload = regexp.MustCompile(`(\S+@v\S+: )?(module lookup disabled|(reading |read "|Get ")\w+://).*`)
 	goCommandLine  = regexp.MustCompile(`(?m)^(# |go: (downloading|finding|errors parsing) ).*\n?`) // not from the compiler
-	filePath       = regexp.MustCompile(`(?m)^\S+\.(go|mod)\b`)
+	filePath       = regexp.MustCompile(`(?m)^\S+\.(go|mod|work)\b`)
 )

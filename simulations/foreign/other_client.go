@@ -1,9 +1,11 @@
 package foreign
 
 import (
+	"bytes"
 	"go/parser"
 	"go/token"
 	"go/types"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -12,7 +14,7 @@ import (
 )
 
 // oldClient matches the import paths of go-redis before version 9, and of the first releases of version 9.
-var oldClient = regexp.MustCompile(`^(?:github\.com/go-redis/redis|gopkg\.in/redis)(?:[/.]v(\d+))?$`)
+var oldClient = regexp.MustCompile(`^(?:github\.com/go-redis/redis|gopkg\.in/redis)(?:[/.]v\d+)?$`)
 
 // otherClients are the import paths of other libraries.
 var otherClients = map[string]string{
@@ -25,20 +27,32 @@ var otherClients = map[string]string{
 	"github.com/valkey-io/valkey-go":         "valkey-go",
 }
 
-// refuseClient returns a *Refusal if the path is that of a Redis client that the judge cannot use.
+// otherClient returns the name of the Redis client with that import path, or "" if it is go-redis v9 or no client.
+func otherClient(path string) string {
+	if oldClient.MatchString(path) {
+		return path
+	}
+	return otherClients[path]
+}
+
+func isClient(path string) bool { return path == redisPackage || otherClient(path) != "" }
+
+// isPartOfClient reports whether a package is another client than go-redis v9, or below one.
+func isPartOfClient(importPath string) bool {
+	for ; strings.Contains(importPath, "/"); importPath = path.Dir(importPath) {
+		if otherClient(importPath) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// refuseClient returns a *Refusal if the path is that of a Redis client that the simulation cannot replace.
 func refuseClient(path string) error {
-	const needed = "and the judge needs go-redis v9: import " + redisPackage
-	if name := otherClients[path]; name != "" {
-		return refuse("the lock uses", name+",", needed)
+	if name := otherClient(path); name != "" {
+		return refuseWithout(ProgramAdapter, "the lock uses", name, "instead of go-redis v9")
 	}
-	old := oldClient.FindStringSubmatch(path)
-	switch {
-	case old == nil:
-		return nil
-	case old[1] == "9", old[1] == "8":
-		return refuse("the lock uses "+path+",", needed, "instead, which has the same commands")
-	}
-	return refuse("the lock uses "+path+",", needed, "instead, and pass a context to each command")
+	return nil
 }
 
 // checkClient refuses a lock that uses another Redis client than the judge. It reads only the imports, because the
@@ -51,7 +65,7 @@ func (env *buildEnv) checkClient() error {
 			continue // the go command says why
 		}
 		file, _ := parser.ParseFile(token.NewFileSet(), path, text, parser.ImportsOnly)
-		if file == nil {
+		if file == nil || bytes.HasPrefix(text, []byte("//go:build ignore")) { // such as an adapter
 			continue
 		}
 		for _, i := range file.Imports {

@@ -2,15 +2,12 @@ package foreign
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"go/ast"
 	"go/importer"
 	"go/parser"
-	"go/scanner"
 	"go/token"
 	"go/types"
 	"io"
@@ -33,8 +30,9 @@ type listedPackage struct {
 	ImportPath, Dir, Name, Export string
 	Standard                      bool
 	Module                        *struct {
-		GoVersion string
-		Main      bool
+		Path, GoVersion string
+		Main            bool
+		Replace         *struct{ Version string }
 	}
 
 	GoFiles, CgoFiles, EmbedFiles, SFiles, HFiles []string
@@ -45,7 +43,7 @@ type listedPackage struct {
 }
 
 // rebuiltPackage is a package that is rebuilt for the processes: the lock's own, and those that only the
-// lock imports.
+// lock imports, unless they are shared.
 type rebuiltPackage struct {
 	*listedPackage
 	number      int // of the lock in the program
@@ -101,16 +99,19 @@ func (env *buildEnv) packages(ctx context.Context, judge *judgePackages, number 
 		return nil, err
 	}
 	p := &packages{judgePackages: judge, number: number, manual: env.Relative(filepath.Join(env.Root, manual))}
+	list = slices.DeleteFunc(list, func(next *listedPackage) bool {
+		return next.Standard || judge.all[next.ImportPath] != nil && !env.isLock(next)
+	})
+	shared := env.sharedPackages(list)
 	for _, next := range list {
-		isLock := next.Dir == env.Folder || next.Dir == "" && next.ImportPath == "."
-		if next.Standard || judge.all[next.ImportPath] != nil && !isLock {
+		if shared.has(next.ImportPath) && next.Error == nil {
 			continue
 		}
-		if err := env.checkRebuildable(next, isLock); err != nil {
+		if err := env.checkRebuildable(next); err != nil {
 			return nil, err
 		}
 		p.rebuilt = append(p.rebuilt, &rebuiltPackage{listedPackage: next, number: number, index: len(p.rebuilt)})
-		if isLock {
+		if env.isLock(next) {
 			p.lock = p.rebuilt[len(p.rebuilt)-1]
 		}
 	}
@@ -126,6 +127,10 @@ func (env *buildEnv) packages(ctx context.Context, judge *judgePackages, number 
 		}
 	}
 	return p, nil
+}
+
+func (env *buildEnv) isLock(p *listedPackage) bool {
+	return p.Dir == env.Folder || p.Dir == "" && p.ImportPath == "."
 }
 
 // listLock lists the lock's package after its dependencies. It omits them if the lock imports only packages of the judge,
@@ -170,8 +175,8 @@ func (env *buildEnv) list(ctx context.Context, args ...string) (all []*listedPac
 }
 
 // checkRebuildable returns a *Refusal if a package cannot be rebuilt.
-func (env *buildEnv) checkRebuildable(p *listedPackage, isLock bool) error {
-	name := "package " + p.ImportPath
+func (env *buildEnv) checkRebuildable(p *listedPackage) error {
+	name, isLock := "package "+p.ImportPath, env.isLock(p)
 	if isLock {
 		name = env.Relative(env.Folder)
 	}
@@ -187,12 +192,12 @@ func (env *buildEnv) checkRebuildable(p *listedPackage, isLock bool) error {
 			return env.compilerRefusal(file + ":" + position + ": " + err)
 		}
 		return refuse(name+":", strings.Split(err, "\n")[0])
-	case len(p.CgoFiles) > 0:
-		return refuse(name, "uses cgo, and cannot be built once for each process")
+	case env.obstacle(p) != "":
+		return refuseWithout(ProgramAdapter, name, "uses", env.obstacle(p)+", and cannot be built once for each process")
 	case len(p.GoFiles) == 0:
 		return refuse(name, "has no Go files except tests")
 	case isLock && p.Name == "main":
-		return refuse(name, "is a package main, which cannot be imported; LOCK must be the folder of the lock's package")
+		return refuseWithout(ProgramAdapter, name, "is a package main, which cannot be imported")
 	}
 	return nil
 }
@@ -212,6 +217,9 @@ func (p *packages) listMore(ctx context.Context, env *buildEnv) error {
 	}
 	list, err := env.list(ctx, append([]string{"-export"}, missing...)...)
 	for _, next := range list {
+		if next.Error != nil && err == nil {
+			err = env.checkRebuildable(next)
+		}
 		p.all[next.ImportPath] = next
 	}
 	return err
@@ -225,50 +233,4 @@ func (p *packages) findRebuilt(path string) *rebuiltPackage {
 		}
 	}
 	return nil
-}
-
-func (p *packages) Import(path string) (*types.Package, error) {
-	if c := p.findRebuilt(path); c != nil {
-		return c.types, nil
-	}
-	return p.types.Import(path)
-}
-
-// typeCheck parses a package and resolves its names.
-func (p *packages) typeCheck(env *buildEnv, c *rebuiltPackage) error {
-	var errs []error
-	for _, name := range c.GoFiles {
-		path := filepath.Join(c.Dir, name)
-		text, err := env.read(path)
-		if err != nil {
-			return err
-		}
-		file, err := parser.ParseFile(p.set, path, text, parser.ParseComments|parser.SkipObjectResolution)
-		if list := (scanner.ErrorList)(nil); errors.As(err, &list) {
-			errs = append(errs, list[0])
-		}
-		c.files = append(c.files, file)
-	}
-	if errs != nil {
-		return env.compilerRefusal(errors.Join(errs...).Error())
-	}
-	c.info = &types.Info{
-		Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{}, Implicits: map[ast.Node]types.Object{},
-	}
-	config := types.Config{Importer: vendorImporter{p, c.ImportMap}, Error: func(err error) { errs = append(errs, err) }}
-	c.types, _ = config.Check(c.ImportPath, p.set, c.files, c.info)
-	if errs != nil {
-		return env.compilerRefusal(errors.Join(errs...).Error())
-	}
-	return nil
-}
-
-// vendorImporter translates the import paths of a package that imports vendored packages.
-type vendorImporter struct {
-	*packages
-	importMap map[string]string
-}
-
-func (v vendorImporter) Import(path string) (*types.Package, error) {
-	return v.packages.Import(cmp.Or(v.importMap[path], path))
 }

@@ -33,8 +33,9 @@ func (env *buildEnv) rebuildAll(ctx context.Context, judge *judgePackages, numbe
 		return nil, err
 	}
 	packages.findState()
+	letters := packages.processLetters()
 	for _, c := range packages.rebuilt {
-		for _, process := range []byte(processes) {
+		for _, process := range letters {
 			if c.perProcess || process == processes[0] {
 				if err := env.rebuild(packages, c, process); err != nil {
 					return nil, err
@@ -103,7 +104,7 @@ func (p *part) source() (imports, test string) {
 		return p.handlerSource()
 	}
 	list, sharedErrors := "", ""
-	for _, process := range []byte(processes) {
+	for _, process := range p.processLetters() {
 		lock := p.lock.importName(process)
 		moreImports, begin := p.processSource(process)
 		imports += moreImports

@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/types"
 	"go/version"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -18,6 +19,15 @@ const programPath = "redislocklab/judged"
 
 // processes are the letters of the simulated processes.
 const processes = "abcd"
+
+// processLetters returns the letters of the copies. If a package can keep a client, one more copy is for the processes
+// with which the judge probes the lock, because each of them has a new client.
+func (p *packages) processLetters() []byte {
+	if slices.ContainsFunc(p.rebuilt, (*rebuiltPackage).keepsClient) {
+		return []byte(processes + "e")
+	}
+	return []byte(processes)
+}
 
 // path returns the import path of the package for one process. It avoids words with a meaning for the go
 // command, such as internal.
@@ -32,8 +42,11 @@ func (c *rebuiltPackage) path(process byte) string {
 // its variables. Line numbers stay the same.
 func (env *buildEnv) rebuild(p *packages, c *rebuiltPackage, process byte) error {
 	folder := filepath.Join(env.judged, fmt.Sprintf("%c%d", process, c.number), fmt.Sprint("p", c.index))
-	for _, name := range slices.Concat(c.EmbedFiles, c.SFiles, c.HFiles) {
+	for _, name := range c.EmbedFiles {
 		env.overlay[filepath.Join(folder, filepath.FromSlash(name))] = env.actualPath(filepath.Join(c.Dir, name))
+	}
+	if err := copyAssembly(c, folder); err != nil {
+		return err
 	}
 	initializers := c.initializers()
 	for i, file := range c.files {
@@ -57,6 +70,26 @@ func (env *buildEnv) rebuild(p *packages, c *rebuiltPackage, process byte) error
 		body := strings.TrimPrefix(source.edited(nil), "\ufeff") // a byte-order mark is legal only at the beginning
 		body = buildLine.ReplaceAllString(body, "//")
 		if err := env.write(filepath.Join(folder, c.GoFiles[i]), []byte(head+body+appended)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// copyAssembly copies the assembly of a package into a real folder, because the assembler runs there and ignores the overlay.
+func copyAssembly(c *rebuiltPackage, folder string) error {
+	if len(c.SFiles) == 0 {
+		return nil
+	}
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return err
+	}
+	for _, name := range slices.Concat(c.SFiles, c.HFiles) {
+		text, err := os.ReadFile(filepath.Join(c.Dir, name))
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(filepath.Join(folder, name), text, 0o600); err != nil {
 			return err
 		}
 	}

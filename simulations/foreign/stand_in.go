@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/types"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -12,6 +13,14 @@ import (
 var dialFunctions = []string{
 	client + "NewClient", client + "NewClusterClient", client + "NewFailoverClient", client + "NewFailoverClusterClient",
 	client + "NewRing", client + "NewSentinelClient", client + "NewUniversalClient",
+}
+
+// otherDialFunction matches the functions with which other libraries create a client or a connection.
+var otherDialFunction = regexp.MustCompile(`^(.*)\.(New\w*Client|NewRing|NewPool|NewCluster|Dial|DialContext|DialTimeout|DialURL\w*)$`)
+
+func dialsOtherClient(function string) bool {
+	parts := otherDialFunction.FindStringSubmatch(function)
+	return parts != nil && otherClient(parts[1]) != ""
 }
 
 const client = redisPackage + "."
@@ -46,7 +55,7 @@ func (c *rebuiltPackage) replaceCalls(source *source, file *ast.File, process by
 			source.replace(n, fmt.Sprintf("judged_.Now(%s)", source.unedited(n)))
 		case name == getpid:
 			source.replace(n, fmt.Sprintf("judged_.Pid(%d, %s)", process-processes[0], source.unedited(n)))
-		case slices.Contains(dialFunctions, name):
+		case slices.Contains(dialFunctions, name), !isPartOfClient(c.ImportPath) && dialsOtherClient(name):
 			source.replace(n, fmt.Sprintf("judged_.Dial(%s)", source.unedited(n)))
 		case slices.Contains(exitFunctions, name):
 			source.replace(n, fmt.Sprintf("judged_.End(%q, %s)", name, source.unedited(n)))

@@ -50,6 +50,35 @@ func (c *rebuiltPackage) hasMutableVars() bool {
 	return false
 }
 
+// keepsClient reports whether a variable of the package can refer to a Redis client, as a singleton does.
+func (c *rebuiltPackage) keepsClient() bool {
+	for v, mutable := range c.mutableVars {
+		if mutable && hasClient(v.Type(), map[types.Type]bool{}) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasClient reports whether a type is or contains a client, or an interface with its commands. visited ends cycles.
+func hasClient(t types.Type, visited map[types.Type]bool) bool {
+	if visited[t] || immutable(t) {
+		return false
+	}
+	if visited[t] = true; packageOf(t) == redisPackage {
+		return true
+	}
+	switch t := t.Underlying().(type) {
+	case *types.Interface:
+		return strings.Contains(t.String(), client)
+	case *types.Struct:
+		return slices.ContainsFunc(slices.Collect(t.Fields()), func(f *types.Var) bool { return hasClient(f.Type(), visited) })
+	case interface{ Elem() types.Type }:
+		return hasClient(t.Elem(), visited)
+	}
+	return false
+}
+
 // getpid tells the processes of a machine apart.
 const getpid = "os.Getpid"
 

@@ -3,6 +3,7 @@ package locktest
 import (
 	"net/url"
 	"os"
+	"path/filepath"
 	"reflect"
 	"runtime"
 	"strings"
@@ -18,7 +19,7 @@ func locate(newLock any, test string) (lock userlock.Lock, root string, err erro
 	if lock.Dir, err = os.Getwd(); err != nil {
 		return lock, "", err
 	}
-	if root, err = sourcecode.Find(lock.Dir); err != nil {
+	if root, err = findLab(lock.Dir); err != nil {
 		return lock, "", err
 	}
 	constructor := runtime.FuncForPC(reflect.ValueOf(newLock).Pointer())
@@ -35,6 +36,17 @@ func locate(newLock any, test string) (lock userlock.Lock, root string, err erro
 	}
 	lock.Folder, err = sourcecode.PackageFolder(path, file, lock.Dir)
 	return lock, root, err
+}
+
+// findLab returns the folder of the lab's source code. That in a vendor folder has no go.mod.
+func findLab(dir string) (string, error) {
+	_, self, _, _ := runtime.Caller(0)
+	if folder, err := sourcecode.PackageFolder("redislocklab/simulations/locktest", self, dir); err == nil {
+		if root := filepath.Dir(filepath.Dir(folder)); filepath.Base(filepath.Dir(root)) == "vendor" {
+			return root, nil
+		}
+	}
+	return sourcecode.Find(dir)
 }
 
 // splitName splits the name of a function, such as "example.com/shop/lock.New" or "example.com/shop/lock.TestLock.func1".

@@ -23,12 +23,21 @@ type program struct {
 	foreign.Program
 	lock foreign.Lock
 	temp string // its folder, and the working directory of the child
+
+	named   Lock   // as the user has named it
+	adapter string // the command of an adapter in Go, which the child starts in place of Lock.Program
 }
 
 func (l Lock) build(ctx context.Context, root string) (p *program, err error) {
-	p = &program{lock: l.source(root)}
+	p = &program{lock: l.source(root), named: l}
 	if p.temp, err = os.MkdirTemp("", "redislocklab"); err != nil {
 		return nil, err
+	}
+	if file := l.goAdapter(root); file != "" {
+		if p.adapter, err = p.buildAdapter(ctx, file); err != nil {
+			p.remove()
+			return nil, err
+		}
 	}
 	if !l.needsBuild() {
 		p.Homes, p.Test = []string{p.lock.Folder}, cmp.Or(l.Test, childTest)
@@ -41,6 +50,9 @@ func (l Lock) build(ctx context.Context, root string) (p *program, err error) {
 	}
 	if p.Program, err = p.lock.Build(ctx, p.temp); err != nil {
 		p.remove()
+		if refusal := new(foreign.Refusal); errors.As(err, &refusal) {
+			refusal.Sentence = l.withNextStep(refusal.Sentence, refusal.Adapter, p.lock)
+		}
 		return nil, err
 	}
 	return p, nil
@@ -71,6 +83,7 @@ func refused(err error) (Judged, error) {
 // command prepares a child process for the request.
 func (p *program) command(ctx context.Context, r request) (*exec.Cmd, error) {
 	r.Files = nil // they are built in
+	r.Program = cmp.Or(p.adapter, r.Program)
 	r.Language = translate.Language()
 	r.Dir = cmp.Or(r.Dir, p.lock.Root)
 	text, err := json.Marshal(r)
@@ -163,9 +176,12 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 	case r.Remaining == 0:
 	case end.ExitCode() < 0: // killed, though not by the judge
 		j.Reason = "the system ended the judge's process (" + end.String() + "); is there enough memory?"
+	case secondRegistration.MatchString(output):
+		j.Printed, j.Reason = "", registersTwice
 	default:
 		j.Printed, j.Reason, j.Crash = p.explainExit(output)
 	}
+	p.named.addNextSteps(&j, p.lock)
 	j.Printed = ofLastRun(j.Printed)
 	return j, r.Remaining, nil
 }

@@ -38,11 +38,11 @@ func End[F any](name string, end F) F {
 
 // address returns " to " and the address in the options of a client, or "".
 func address(options reflect.Value) string {
+	if options = reflect.Indirect(options); options.Kind() != reflect.Struct {
+		return ""
+	}
 	for _, name := range []string{"Addr", "Addrs", "SentinelAddrs"} {
-		if options.IsNil() {
-			break
-		}
-		if field := options.Elem().FieldByName(name); field.IsValid() && !field.IsZero() {
+		if field := options.FieldByName(name); field.IsValid() && !field.IsZero() {
 			return " to " + strings.Trim(fmt.Sprint(field.Interface()), "[]")
 		}
 	}

@@ -1,0 +1,23 @@
+// Package judge adapts a lock with other methods: make judge LOCK=testdata/judge
+package judge
+
+import (
+	"context"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"example.com/shop/lock" // your lock
+)
+
+type Holder struct{ lock *lock.Mutex }
+
+func New(client redis.UniversalClient, name string) *Holder {
+	return &Holder{lock.NewMutex(client, name)}
+}
+
+func (h *Holder) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	return h.lock.Acquire(ctx, ttl) // false, nil if another process holds the lock
+}
+
+func (h *Holder) Unlock(ctx context.Context) error { return h.lock.Release(ctx) }

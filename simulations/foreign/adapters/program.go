@@ -1,0 +1,24 @@
+//go:build ignore
+
+// An adapter for a lock with any Redis client: make judge PROGRAM=lab_adapter.go
+// The lab adds labAddress, labLock and main (runner.go).
+package main
+
+import (
+	"context"
+	"time"
+
+	"github.com/go-redis/redis/v8" // your client
+
+	"example.com/shop/lock" // your lock
+)
+
+var labClient = redis.NewClient(&redis.Options{Addr: labAddress})
+
+func newLabLock(name string) labLock {
+	l := lock.New(labClient, name)
+	return labLock{ // optional: Lock, Token, Lost
+		Try:    func(ctx context.Context, ttl time.Duration) (bool, error) { return l.TryLock(ctx, ttl) },
+		Unlock: func(ctx context.Context) error { return l.Unlock(ctx) },
+	}
+}
