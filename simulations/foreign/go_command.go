@@ -110,5 +110,5 @@ func downloadRefusal(text string) error {
 var (
 	failedDownload = regexp.MustCompile(`(\S+@v\S+: )?(module lookup disabled|(reading |read "|Get ")\w+://).*`)
 	goCommandLine  = regexp.MustCompile(`(?m)^(# |go: (downloading|finding|errors parsing) ).*\n?`) // not from the compiler
-	filePath       = regexp.MustCompile(`(?m)^\S+\.(go|mod|work)\b`)
+	filePath       = regexp.MustCompile(`(?m)^(\S+|\./[^:\n]+)\.(go|mod|work)\b`)
 )

@@ -29,17 +29,19 @@ const (
 type listedPackage struct {
 	ImportPath, Dir, Name, Export string
 	Standard                      bool
-	Module                        *struct {
-		Path, GoVersion string
-		Main            bool
-		Replace         *struct{ Version string }
-	}
+	Module                        *listedModule
 
 	GoFiles, CgoFiles, EmbedFiles, SFiles, HFiles []string
 
 	Imports, Deps []string
 	ImportMap     map[string]string
 	Error         *struct{ Pos, Err string }
+}
+
+type listedModule struct {
+	Path, GoVersion string
+	Main            bool
+	Replace         *struct{ Version string } // "": by a folder
 }
 
 // rebuiltPackage is a package that is rebuilt for the processes: the lock's own, and those that only the

@@ -44,6 +44,18 @@ func TestInAnotherModule(t *testing.T) {
 	require.Equal(t, 1, strings.Count(again, "BROKEN"), again)
 }
 
+// With a vendor folder, the source code of the lab is there too, and no module is downloaded.
+func TestInVendorFolder(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	command := newModule(t, "shop")
+	require.Empty(t, command("go", "mod", "vendor"))
+	t.Setenv("GOPROXY", "off")
+	t.Setenv("GOMODCACHE", t.TempDir())
+	require.Contains(t, command("go", "test", "-vet=off", "./mutex"), "ok  	example.com/shop/mutex")
+}
+
 // newModule makes a module of a folder in testdata, and returns a function that runs a command in it.
 func newModule(t *testing.T, folder string) func(program string, args ...string) string {
 	shop, root := t.TempDir(), filepath.Join("..", "..")

@@ -1,0 +1,112 @@
+package userlock
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/foreign"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
+)
+
+const shopModule = "module example.com/shop\n\ngo 1.22\n\nrequire github.com/redis/go-redis/v9 v9.22.0\n"
+
+// library returns a package whose function Next returns a token.
+func library(name, next string) string {
+	return "package " + name + "\n\nimport \"crypto/rand\"\n\nvar _, last = rand.Text, 0\n\nfunc Next() any { last++; return " + next + " }\n"
+}
+
+// singletonLock is tokenLock with the client in a package variable. keep is the statement that sets it.
+func singletonLock(keep string) string {
+	lock := lockWithToken(`"crypto/rand"; "sync"`, "rand.Text()")
+	lock = strings.NewReplacer("{ return &Lock{", "{ "+keep+"; return &Lock{", "l.client", "shared").Replace(lock)
+	return lock + "\nvar shared redis.UniversalClient\n\nvar once sync.Once\n"
+}
+
+func conclude(t *testing.T, lock Lock) Conclusion {
+	judged, err := lock.Run(t.Context(), root, nil)
+	require.NoError(t, err)
+	return judged.Conclude(lock)
+}
+
+// The lock is in the folder shop. Those that count their tokens break only if each process has its own counter.
+func TestLayoutsOfProjects(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	t.Setenv("GOPROXY", "off")
+	t.Setenv("GOWORK", "")
+	for name, test := range map[string]struct {
+		files map[string]string
+		want  verdict.Verdict
+	}{
+		"assembly with a header": {want: verdict.Broken, files: map[string]string{"shop/go.mod": shopModule,
+			"shop/lock.go": lockWithToken(`"example.com/shop/id"`, "id.Next()"), "shop/id/id.go": library("id", "last"),
+			"shop/id/fast.s": "#include \"size.h\"\n\nTEXT ·fast(SB), 4, $SIZE\n\tRET\n", "shop/id/size.h": "#define SIZE 0\n",
+			"shop/id/fast.go": "package id\n\nfunc fast()\n\nfunc init() { fast() }\n"}},
+		"a workspace with replacements": {want: verdict.Broken, files: map[string]string{
+			"go.work":      "go 1.22\n\nuse (\n\t./shop\n\t./common\n)\n\nreplace example.com/base => ./base\n",
+			"shop/go.mod":  shopModule,
+			"shop/lock.go": lockWithToken(`"example.com/common/v2"`, "common.Next()"),
+			"common/go.mod": "module example.com/common/v2\n\ngo 1.22\n\nrequire example.com/base v1.0.0\nrequire example.com/id v1.0.0\n\n" +
+				"replace example.com/id => ./id\nreplace example.com/base => ./missing\n",
+			"common/common.go": "package common\n\nimport (\n\t_ \"example.com/base\"\n\t\"example.com/id\"\n)\n\nvar Next = id.Next\n",
+			"common/id/go.mod": "module example.com/id\n", "common/id/id.go": library("id", "last"),
+			"base/go.mod": "module example.com/base\n", "base/base.go": "package base\n"}},
+		"a vendor folder": {want: verdict.Holds, files: map[string]string{
+			"shop/go.mod":  shopModule + "require example.com/id v1.2.0\nrequire example.com/id/v2 v2.0.0\nrequire example.com/unused v1.0.0\n",
+			"shop/lock.go": lockWithToken(`_ "example.com/id"; "example.com/id/v2"`, "id.Next()"),
+			"shop/vendor/modules.txt": "# example.com/id v1.2.0\n## explicit\nexample.com/id\n# example.com/id/v2 v2.0.0\r\n## explicit; go 1.21\r\nexample.com/id/v2\r\n" +
+				"# example.com/unused v1.0.0\n## explicit\n# github.com/redis/go-redis/v9 v9.22.0\n## explicit; go 1.24\ngithub.com/redis/go-redis/v9\n",
+			"shop/vendor/example.com/id/id.go": "package id\n", "shop/vendor/example.com/id/fast.s": "// empty\n",
+			"shop/vendor/example.com/id/v2/id.go": library("id", "rand.Text()")}},
+		"the first client in a singleton": {want: verdict.Holds, files: map[string]string{"shop/lock.go": singletonLock("once.Do(func() { shared = client })")}},
+		"the last client in a singleton":  {want: verdict.Holds, files: map[string]string{"shop/lock.go": singletonLock("shared = client")}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := writeFolder(t, test.files)
+			before := listing(t, dir)
+			c := conclude(t, Lock{Folder: filepath.Join(dir, "shop")})
+			require.Equal(t, test.want, c.Verdict, "%s%s%s %v", c.Compiler, c.Reason, c.Crash, c.Broken)
+			require.Empty(t, c.Crash)
+			require.Equal(t, before, listing(t, dir), "the judge writes nothing there")
+		})
+	}
+}
+
+// A refusal names an adapter that exists, and the command for it.
+func TestRefusalsNameTheNextStep(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	t.Setenv("GOPROXY", "off")
+	correct := lockWithToken(`"crypto/rand"`, "rand.Text()")
+	edited := func(old, new string) string { return strings.Replace(correct, old, new, 1) }
+	const asProgram, asPackage = "PROGRAM=DIR/lab_adapter.go`", "LOCK=DIR/testdata/judge`"
+	for name, test := range map[string]struct{ lock, reason, adapter, command string }{
+		"go-redis v8":      {edited("redis/go-redis/v9", "go-redis/redis/v8"), "instead of go-redis v9", foreign.ProgramAdapter, asProgram},
+		"a package main":   {edited("package lock", "package main"), "is a package main", foreign.ProgramAdapter, asProgram},
+		"other methods":    {edited("Unlock(", "Release("), "has no method Unlock", foreign.PackageAdapter, asPackage},
+		"no client in New": {edited("func New(client redis.UniversalClient,", "var client redis.UniversalClient\nfunc New(address,"), "New is", foreign.ProgramAdapter, asProgram},
+		"its own client": {edited("client: client", `client: redis.NewClient(&redis.Options{Network: "unix", Addr: "none"})`),
+			"opens its own connection to none", foreign.ProgramAdapter, asProgram},
+		"a flag": {edited(`"fmt"`, `"fmt"; "flag"`) + "\nvar verbose = flag.Bool(\"verbose\", false, \"\")\n", registersTwice, foreign.ProgramAdapter, asProgram},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := writeFolder(t, map[string]string{"lock/lock.go": test.lock})
+			c := conclude(t, Lock{Folder: "lock", Dir: dir})
+			require.Equal(t, verdict.NotJudged, c.Verdict, c.Crash)
+			require.Contains(t, c.Reason, test.reason)
+			require.Contains(t, c.Reason, test.adapter+" to lock/")
+			require.True(t, strings.HasSuffix(c.Reason, strings.Replace(test.command, "DIR", filepath.ToSlash(dir)+"/lock", 1)), c.Reason)
+			require.NotRegexp(t, "copy |the lock|New is|which ", translate.InChinese(c.Reason))
+			adapter, err := os.ReadFile(filepath.Join(root, test.adapter))
+			require.NoError(t, err)
+			require.LessOrEqual(t, strings.Count(string(adapter), "\n"), 25)
+		})
+	}
+}
