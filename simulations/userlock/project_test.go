@@ -65,7 +65,10 @@ func TestLayoutsOfProjects(t *testing.T) {
 			"shop/vendor/example.com/id/id.go": "package id\n", "shop/vendor/example.com/id/fast.s": "// empty\n",
 			"shop/vendor/example.com/id/v2/id.go": library("id", "rand.Text()")}},
 		"the first client in a singleton": {want: verdict.Holds, files: map[string]string{"shop/lock.go": singletonLock("once.Do(func() { shared = client })")}},
-		"the last client in a singleton":  {want: verdict.Holds, files: map[string]string{"shop/lock.go": singletonLock("shared = client")}},
+		"a singleton, and a key that the judge must probe": {want: verdict.Holds, files: map[string]string{
+			"shop/lock.go": labFile(t, "simulations/userlock/testdata/locks/free_value/lock.go",
+				"return &Lock{", "if shared == nil { shared = client }; client = shared; return &Lock{") + "\nvar shared redis.UniversalClient\n"}},
+		"the last client in a singleton": {want: verdict.Holds, files: map[string]string{"shop/lock.go": singletonLock("shared = client")}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := writeFolder(t, test.files)
