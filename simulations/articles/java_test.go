@@ -2,8 +2,6 @@ package articles
 
 import (
 	"fmt"
-	"os"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +15,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/external"
+	"redislocklab/simulations/internal/maven"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
@@ -36,7 +35,7 @@ var javaClasses = map[string]string{
 
 // Each lock in Java does the same as the one in Go. One program has all of them, because Java starts slowly.
 func TestJavaIsLikeGo(t *testing.T) {
-	program := external.New(commands.Java("articles.AnyListing", buildJava(t)), ".")
+	program := external.New(commands.Java("articles.AnyListing", maven.Articles.Require(t, "../..")), ".")
 	defer program.Close()
 	for _, inGo := range Subjects() {
 		t.Run(inGo.Name, func(t *testing.T) {
@@ -112,25 +111,4 @@ func listingOf(program locks.Subject, class string) locks.Subject {
 	s := choose(program)
 	s.As = func(process int) locks.Subject { return choose(program.As(process)) }
 	return s
-}
-
-// buildJava compiles the folder java, and returns the class path.
-func buildJava(t *testing.T) (classPath string) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
-	for _, tool := range []string{"javac", "mvn"} {
-		if _, err := exec.LookPath(tool); err != nil {
-			if os.Getenv("REQUIRE_LANGUAGES") != "" {
-				t.Fatal("REQUIRE_LANGUAGES is set, but a JDK or Maven is missing: ", err)
-			}
-			t.Skip("not tested, because a JDK or Maven is missing: ", err)
-		}
-	}
-	build := exec.Command("mvn", "-q", "-B", "test-compile", "dependency:copy-dependencies")
-	build.Dir = "java"
-	output, err := build.CombinedOutput()
-	require.NoError(t, err, "%s", output)
-	const folder = "../../.build/articles/"
-	return folder + "classes:" + folder + "test-classes:" + folder + "dependency/*"
 }

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -22,6 +23,8 @@ type commandLog struct {
 	unsupported  string               // the first command that the server lacks or only imitates
 	leaseSets    map[string]int       // how often the lease of each key was set
 	sideChannels int                  // how many sideChannelCommands there were
+
+	queued map[*server.Peer][][]string // the commands of each open transaction
 }
 
 // recordCommands installs the hook that every command passes. It is called for every new connection,
@@ -36,9 +39,9 @@ func (s *Server) recordCommands() {
 	log.source, s.scripts = m, new(scripts)
 	m.Server().SetPreHook(func(peer *server.Peer, command string, args ...string) bool {
 		if peer.ClientName != internalPeer { // the command has been recorded already
-			log.record(m, command, args)
+			log.recordWhenExecuted(m, peer, command, args)
 		}
-		return s.handleScript(peer, command, args) || handleTime(peer, command, args)
+		return s.handleScript(peer, command, args) || s.correct(peer, command, args) || handleTime(peer, command, args)
 	})
 }
 
@@ -54,9 +57,30 @@ func handleTime(peer *server.Peer, command string, args []string) (handled bool)
 	return true
 }
 
-func (l *commandLog) record(m *miniredis.Miniredis, command string, args []string) {
+// recordWhenExecuted records the commands of a transaction at its EXEC, which a program sends in a later step.
+func (l *commandLog) recordWhenExecuted(m *miniredis.Miniredis, peer *server.Peer, command string, args []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	switch {
+	case !inTransaction(peer):
+		l.record(m, command, args)
+	case command == "EXEC":
+		for _, queued := range l.queued[peer] {
+			l.record(m, queued[0], queued[1:])
+		}
+		delete(l.queued, peer)
+	case command == "DISCARD":
+		delete(l.queued, peer)
+	default:
+		if l.queued == nil {
+			l.queued = map[*server.Peer][][]string{}
+		}
+		l.queued[peer] = append(l.queued[peer], append([]string{command}, args...))
+		l.unsupported = cmp.Or(l.unsupported, unsupported(m, command, args)) // a client may not send EXEC after the error
+	}
+}
+
+func (l *commandLog) record(m *miniredis.Miniredis, command string, args []string) {
 	if l.unsupported == "" {
 		l.unsupported = unsupported(m, command, args)
 	}

@@ -191,8 +191,12 @@ func calledByScript(peer *server.Peer) bool {
 	return peer.Ctx != nil && contextField(peer, "nested").Bool()
 }
 
+func inTransaction(peer *server.Peer) bool {
+	return peer.Ctx != nil && !contextField(peer, "transaction").IsNil()
+}
+
 func inTransactionOrOtherDatabase(peer *server.Peer) bool {
-	return peer.Ctx != nil && (!contextField(peer, "transaction").IsNil() || contextField(peer, "selectedDB").Int() != 0)
+	return inTransaction(peer) || peer.Ctx != nil && contextField(peer, "selectedDB").Int() != 0
 }
 
 // contextField returns an unexported field of what miniredis keeps for a connection.

@@ -1,7 +1,6 @@
 package embedded
 
 import (
-	"bufio"
 	"bytes"
 	"regexp"
 	"slices"
@@ -73,13 +72,9 @@ func (s *Server) TakePublished() (sent []trace.Command) {
 
 // publish executes the PUBLISH of a script, and records how many clients have received the message.
 func (s *Server) publish(script *server.Peer, args []string) (handled bool) {
-	var sent bytes.Buffer
-	peer := server.NewPeer(bufio.NewWriterSize(&sent, 16))
-	peer.ClientName, peer.Ctx = internalPeer, script.Ctx
-	s.Server().Dispatch(peer, slices.Concat([]string{"PUBLISH"}, args))
-	peer.Flush()
-	script.WriteRaw(sent.String())
-	if reply := sent.String(); !isError(reply) {
+	reply := s.askAs(script, slices.Concat([]string{"PUBLISH"}, args)...)
+	script.WriteRaw(reply)
+	if !isError(reply) {
 		s.published.mu.Lock()
 		defer s.published.mu.Unlock()
 		s.published.sent = append(s.published.sent, trace.Command{

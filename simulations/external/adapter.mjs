@@ -1,9 +1,14 @@
 import { createClient } from "redis";
 import { Lock } from "./lock.mjs"; // your lock
 
-const client = await createClient({ url: process.env.REDIS_URL }).connect();
+// Neither a broken connection nor a failed renewal may end the program.
+process.on("unhandledRejection", console.error);
+const connect = () => createClient({ url: process.env.REDIS_URL }).on("error", console.error).connect();
+
+const client = await connect();
+const lab = await connect(); // BLPOP blocks its connection, so the lock cannot share it
 for (let lock; ; ) {
-  const [call, argument] = (await client.blPop("lab:calls", 0)).element.split(/ (.*)/s);
+  const [call, argument] = (await lab.blPop("lab:calls", 0)).element.split(/ (.*)/s);
   let result = "ok";
   try {
     if (call === "new") lock = new Lock(client, argument);
@@ -12,5 +17,5 @@ for (let lock; ; ) {
   } catch (error) {
     result = "error " + error.message;
   }
-  await client.rPush("lab:results", result);
+  await lab.rPush("lab:results", result);
 }

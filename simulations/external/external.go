@@ -7,8 +7,10 @@
 //   - holder.go makes the calls, and offers.go the optional ones.
 //   - try.go refuses programs whose calls cannot be judged.
 //   - simulation.go and real_time.go wait for their results.
-//   - server.go answers the connections of a program, with own_commands.go, subscribe.go and protocol.go.
-//   - execute.go sends the commands.
+//   - server.go answers the connections of a program, with own_commands.go, transaction.go, databases.go, subscribe.go
+//     and protocol.go.
+//   - execute.go makes the commands steps of a run, unless guard.go rejects them.
+//   - upstream.go gives each connection a link (link.go) to the server, whose replies reply.go reads.
 //   - scripts.go and held_locks.go keep what outlives a run.
 package external
 
@@ -86,8 +88,8 @@ func (p *Program) subjectOf(number int) locks.Subject {
 		if !bubble.AtEnd(func() { p.release(number, h.process) }) { // a sample
 			return p.findOffers(client).locker(h)
 		}
-		h.process = p.acquire(number)
-		h.execute = (&simulation{client: client, process: h.process}).execute
+		h.process = p.acquireFor(number, name)
+		h.execute = (&simulation{server: newUpstream(client, name), process: h.process}).execute
 		h.create(name)
 		return h.offers.simulated().locker(h)
 	}}

@@ -4,48 +4,94 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 )
 
-// heldLocks records which locks a process of the program may still renew after their runs in real time.
+// heldLocks records which locks a process of the program may still renew after their runs in real time. That includes
+// those that it has released, because a watchdog may never stop.
 type heldLocks struct {
-	mu        sync.Mutex
-	current   string // the name of the lock in this run; "": there is none
-	held      bool   // by the program
-	abandoned []string
+	mu       sync.Mutex
+	current  string // the name of the lock in this run; "": there is none
+	acquired bool   // by the program, in this run
+	earlier  []string
+	renewed  []string // in whose runs the program has sent a command between two calls
 }
 
 func (l *heldLocks) beginRun(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.current, l.held = name, false
+	l.current, l.acquired = name, false
 }
 
-func (l *heldLocks) setHeld(held bool) {
+func (l *heldLocks) setAcquired() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.held = held
+	l.acquired = true
+}
+
+func (l *heldLocks) setRenewed() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.acquired && !slices.Contains(l.renewed, l.current) {
+		l.renewed = append(l.renewed, l.current)
+	}
+}
+
+func (l *heldLocks) hasRenewed(name string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.Contains(l.renewed, name)
 }
 
 func (l *heldLocks) endRun() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.held {
-		l.abandoned = append(l.abandoned, l.current)
+	if l.acquired {
+		l.earlier = append(l.earlier, l.current)
 	}
-	l.current, l.held = "", false
+	l.current, l.acquired = "", false
 }
 
-// isLeftOver reports whether a request concerns a lock of an earlier run. The name of that lock can be part of the current
-// one.
+// acquireFor is like acquire, but the process has no watchdog for an earlier lock of this name: its commands could not be
+// told from those of the new lock.
+func (p *Program) acquireFor(number int, name string) *process {
+	for {
+		one := p.acquire(number)
+		if !one.locks.hasRenewed(name) {
+			return one
+		}
+		one.kill()
+	}
+}
+
+// isLeftOver reports whether a request concerns a lock of an earlier run. If one name is part of the other, the longer
+// one decides.
 func (l *heldLocks) isLeftOver(r *request) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return !r.concerns(l.current) && slices.ContainsFunc(l.abandoned, r.concerns)
+	isCurrent := r.concerns(l.current)
+	return slices.ContainsFunc(l.earlier, func(name string) bool {
+		return name != l.current && (!isCurrent || strings.Contains(name, l.current)) && r.concerns(name)
+	})
 }
 
-// concerns reports whether each command has an argument with the name of the lock.
+// concerns reports whether each command has an argument with the name of the lock, other than the text of a script.
 func (r *request) concerns(name string) bool {
 	return name != "" && !slices.ContainsFunc(r.commands, func(command []string) bool {
-		return !slices.ContainsFunc(command, func(arg string) bool { return strings.Contains(arg, name) })
+		args := command[1:]
+		switch strings.ToLower(command[0]) {
+		case "script":
+			args = nil
+		case "eval":
+			args = args[min(1, len(args)):]
+		}
+		return !slices.ContainsFunc(args, func(arg string) bool { return hasName(arg, name) })
+	})
+}
+
+// hasName reports whether the text has the name, and not only a longer word such as its plural.
+func hasName(text, name string) bool {
+	return slices.ContainsFunc(strings.Split(text, name)[1:], func(after string) bool {
+		return after == "" || !unicode.IsLetter(rune(after[0]))
 	})
 }

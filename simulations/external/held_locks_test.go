@@ -7,18 +7,38 @@ import (
 )
 
 func TestCommandsForLocksOfEarlierRuns(t *testing.T) {
-	renewalOf := func(name string) *request {
-		return &request{commands: [][]string{{"pexpire", "lock:{" + name + "}", "1000"}}}
-	}
 	var locks heldLocks
-	for _, name := range []string{"order", "released-order", "a-order"} {
+	isLeftOver := func(command ...string) bool { return locks.isLeftOver(&request{commands: [][]string{command}}) }
+	renews := func(name string) bool { return isLeftOver("pexpire", "lock:{"+name+"}", "1000") }
+	for _, name := range []string{"order", "a-order"} {
 		locks.beginRun(name)
-		require.False(t, locks.isLeftOver(renewalOf(name)), "%s: the name contains that of an earlier lock", name)
-		locks.setHeld(name != "released-order")
+		require.False(t, renews(name), "%s: the name contains that of an earlier lock", name)
+		locks.setAcquired()
 		locks.endRun()
 	}
 	locks.beginRun("b-order")
-	require.True(t, locks.isLeftOver(renewalOf("order")))
-	require.True(t, locks.isLeftOver(renewalOf("a-order")))
-	require.False(t, locks.isLeftOver(renewalOf("b-order")))
+	require.True(t, renews("order"))
+	require.True(t, renews("a-order"))
+	require.False(t, renews("b-order"))
+	require.False(t, isLeftOver("incr", "orders:fence"))
+	require.False(t, isLeftOver("script", "load", "-- in this order"))
+	require.False(t, isLeftOver("eval", "-- in this order", "0"))
+
+	locks.beginRun("order")
+	require.False(t, renews("order"))
+	require.True(t, renews("a-order"), "the earlier name contains the current one")
+}
+
+func TestProcessWithWatchdogGetsNoLockOfTheSameName(t *testing.T) {
+	renewing, other := newProcess(), newProcess()
+	renewing.locks.beginRun("order")
+	renewing.locks.setAcquired()
+	renewing.locks.setRenewed()
+	renewing.locks.endRun()
+	acquireFor := func(name string) *process {
+		return (&Program{idle: map[int][]*process{0: {other, renewing}}}).acquireFor(0, name)
+	}
+	require.Same(t, renewing, acquireFor("invoice"))
+	require.Same(t, other, acquireFor("order"))
+	require.True(t, renewing.isKilled())
 }

@@ -49,7 +49,7 @@ func (h *holder) acquire(ctx context.Context, ttl time.Duration, call string) (a
 			refuse(fmt.Sprintf(`the program answers "token" with %.40q instead of a number`, result), h.process)
 		}
 	}
-	h.process.locks.setHeld(true)
+	h.process.locks.setAcquired()
 	if h.watchLoss != nil {
 		h.watchLoss(ttl)
 	}
@@ -61,9 +61,6 @@ func (h *holder) Unlock(ctx context.Context) error {
 		h.releaseHeld()
 	}
 	_, err := h.call(ctx, "unlock")
-	if err == nil {
-		h.process.locks.setHeld(false)
-	}
 	return err
 }
 

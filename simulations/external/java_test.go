@@ -2,12 +2,10 @@ package external
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -15,31 +13,13 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/maven"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
 
 // buildAdapters builds the adapters in the folder java, and returns where Java finds them.
-func buildAdapters(t *testing.T) (classPath string) {
-	if !mavenWorks { // asking takes a second
-		requireTool(t, "a JDK and Maven", "mvn", "-version")
-		mavenWorks = true
-	}
-	require.NoError(t, buildOnce())
-	return "../../.build/java/classes:../../.build/java/dependency/*"
-}
-
-var mavenWorks bool
-
-var buildOnce = sync.OnceValue(func() error {
-	build := exec.Command("mvn", "-q", "-B", "compile", "dependency:copy-dependencies")
-	build.Dir = "java"
-	output, err := build.CombinedOutput()
-	if err != nil {
-		return fmt.Errorf("%w: %s", err, output)
-	}
-	return nil
-})
+func buildAdapters(t *testing.T) (classPath string) { return maven.Adapters.Require(t, "../..") }
 
 // A lock in Java has the same schedules and states as in Go, with each client.
 func TestJavaIsExploredLikeGo(t *testing.T) {

@@ -1,6 +1,9 @@
 package external
 
 import (
+	"errors"
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -12,48 +15,105 @@ const (
 	resultsKey = "lab:results"
 )
 
-// handle answers the commands that are not for the simulated Redis: those with which a client begins a connection, and
-// those for the calls.
-func (c *connection) handle(name string, args []string) (value any, handled bool) {
-	first := strings.ToLower(append(args, "")[0])
+// handshake has the commands with which clients begin and check a connection. They also do that between two runs, when
+// there is no server.
+var handshake = strings.Fields("hello client auth select readonly quit ping info command")
+
+// isOwn reports whether the lab answers a command itself: it belongs to the handshake or to the calls.
+func isOwn(command []string) bool {
+	switch name := strings.ToLower(command[0]); name {
+	case "blpop", "brpop":
+		return len(command) > 2 && strings.EqualFold(command[1], callsKey)
+	case "rpush", "lpush":
+		return len(command) > 2 && strings.EqualFold(command[1], resultsKey)
+	default:
+		return slices.Contains(handshake, name)
+	}
+}
+
+// handle returns the reply to such a command. The commands in following have arrived with it.
+func (c *connection) handle(name string, args []string, following [][]string) any {
 	switch name {
 	case "hello":
-		if first == "3" {
-			c.version = 3
-		}
-		return map[any]any{"server": "redis", "version": "7.4.0", "proto": int64(c.version), "id": int64(1), "mode": "standalone", "role": "master", "modules": []any{}}, true
+		return c.hello(args)
 	case "client":
-		if first == "id" {
-			return int64(1), true
-		}
-		return status("OK"), true
-	case "auth", "select", "readonly", "quit":
-		return status("OK"), true
+		return c.client(args)
+	case "select":
+		return c.selectDatabase(args)
 	case "ping":
-		if c.version == 2 && c.subscriber.isActive() {
-			return []any{"pong", append(args, "")[0]}, true
-		}
-		if len(args) > 0 {
-			return args[0], true
-		}
-		return status("PONG"), true
+		return c.ping(args)
 	case "info":
-		return "# Server\r\nredis_version:7.4.0\r\nredis_mode:standalone\r\n", true
+		return "# Server\r\nredis_version:7.4.0\r\nredis_mode:standalone\r\n"
 	case "command":
-		return []any{}, true
+		return []any{}
 	case "blpop", "brpop":
-		if first == callsKey {
-			return c.nextCall(args[len(args)-1]), true
-		}
+		return c.nextCall(args[len(args)-1], following)
 	case "rpush", "lpush":
-		if first == resultsKey {
-			for _, result := range args[1:] {
-				c.process.returnResult(result)
-			}
-			return int64(1), true
+		for _, result := range args[1:] {
+			c.process.returnResult(result)
 		}
+		return int64(1)
 	}
-	return nil, false
+	return status("OK")
+}
+
+func (c *connection) hello(args []string) any {
+	if len(args) > 0 {
+		if args[0] != "2" && args[0] != "3" {
+			return errors.New("NOPROTO unsupported protocol version")
+		}
+		c.version, _ = strconv.Atoi(args[0])
+	}
+	if n := len(args); n > 2 && strings.EqualFold(args[n-2], "setname") {
+		c.name = args[n-1]
+	}
+	return map[any]any{"server": "redis", "version": "7.4.0", "proto": int64(c.version), "id": c.id, "mode": "standalone", "role": "master", "modules": []any{}}
+}
+
+// client answers CLIENT. It rejects the subcommands on whose effect a lock could rely.
+func (c *connection) client(args []string) any {
+	if len(args) == 0 {
+		return wrongArguments("client")
+	}
+	has := func(option string) bool {
+		return slices.ContainsFunc(args, func(arg string) bool { return strings.EqualFold(arg, option) })
+	}
+	switch subcommand := strings.ToUpper(args[0]); subcommand {
+	case "ID":
+		return c.id
+	case "GETNAME":
+		return c.name
+	case "SETNAME":
+		if len(args) != 2 {
+			return wrongArguments("client|setname")
+		}
+		if c.name = args[1]; args[1] == "" {
+			c.name = nil
+		}
+	case "TRACKING":
+		if has("on") && !has("optin") { // OPTIN has no effect before CLIENT CACHING
+			return c.process.reject("CLIENT TRACKING")
+		}
+	case "CACHING", "KILL", "LIST", "PAUSE", "REPLY", "UNBLOCK":
+		return c.process.reject("CLIENT " + subcommand)
+	}
+	return status("OK")
+}
+
+func (c *connection) ping(args []string) any {
+	switch {
+	case len(args) > 1:
+		return wrongArguments("ping")
+	case c.version == 2 && c.isSubscribed():
+		return []any{"pong", strings.Join(args, "")}
+	case len(args) == 1:
+		return args[0]
+	}
+	return status("PONG")
+}
+
+func wrongArguments(command string) error {
+	return fmt.Errorf("ERR wrong number of arguments for '%s' command", command)
 }
 
 // returnResult returns the result of a call to the lab. A second one would be taken for that of the next call.
@@ -68,18 +128,30 @@ func (p *process) returnResult(result string) {
 	}
 }
 
+// sharesConnection is why a lock cannot be judged if Redis would hold its commands back until the next call.
+const sharesConnection = "the lock uses the connection that waits for the next call: give the adapter a connection of its own for BLPOP"
+
 // nextCall waits for the next call of the lab. timeout is in seconds; 0: for ever.
-func (c *connection) nextCall(timeout string) any {
+func (c *connection) nextCall(timeout string, following [][]string) any {
+	_, _ = c.out.WriteTo(c.net)
 	var over <-chan time.Time
 	if seconds, _ := strconv.ParseFloat(timeout, 64); seconds > 0 {
 		over = time.After(time.Duration(seconds * float64(time.Second)))
 	}
+	check := func(blocked [][]string) {
+		if slices.ContainsFunc(blocked, func(command []string) bool { return !isOwn(command) }) {
+			c.process.fail(sharesConnection)
+		}
+	}
+	check(following)
+	closed := make(chan struct{})
+	defer c.watch(check, func() { close(closed) })()
 	select {
 	case call := <-c.process.calls:
 		return []any{callsKey, call}
 	case <-over:
-		return nil
+	case <-closed:
 	case <-c.process.killed:
-		return nil
 	}
+	return noList{}
 }

@@ -12,8 +12,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
 	"redislocklab/simulations/foreign/standin"
 )
 
@@ -48,8 +46,9 @@ type process struct {
 	locks   heldLocks
 	scripts scripts
 
-	client      redis.UniversalClient // for subscriptions, in real time; nil: there are none
-	subscribers []*subscriber
+	databases   databases
+	server      *upstream     // of the run in real time; nil: there is none
+	subscribers []*connection // which have sent a subscription
 
 	stopServing func() // in real time; nil otherwise
 }

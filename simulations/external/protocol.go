@@ -9,15 +9,22 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/redis/go-redis/v9"
 )
 
 // request is what a program sends at once: a command, or several in a pipeline or in a transaction.
 type request struct {
 	commands    [][]string
-	transaction bool
+	transaction bool // EXEC has followed the commands
+	queued      bool // the commands have followed MULTI, and only the last one has no reply yet
+	from        origin
 	answer      chan reply
+}
+
+// origin is a connection of the program, with its state at the time of a request.
+type origin struct {
+	*connection
+	version      int // of the protocol
+	transactions int // how many have ended with EXEC or DISCARD
 }
 
 // reply has the reply to each command. A transaction has one reply, which is a list.
@@ -63,11 +70,18 @@ func readLength(r *bufio.Reader, kind byte) (int, error) {
 // status is a reply without the length of a text, such as OK.
 type status string
 
-// push is a message to a subscriber.
-type push []any
-
-// noList is the reply to EXEC if a watched key has changed.
+// noList is the reply to BLPOP after its time limit.
 type noList struct{}
+
+// encode returns a command in the format of Redis.
+func encode(command []string) []byte {
+	var text bytes.Buffer
+	fmt.Fprintf(&text, "*%d\r\n", len(command))
+	for _, arg := range command {
+		write(&text, arg, 2)
+	}
+	return text.Bytes()
+}
 
 // write writes a value as Redis does. version is that of the protocol: 2 or 3.
 func write(w *bytes.Buffer, value any, version int) {
@@ -80,19 +94,12 @@ func write(w *bytes.Buffer, value any, version int) {
 		fmt.Fprintf(w, "+%s\r\n", string(v))
 	case int64:
 		fmt.Fprintf(w, ":%d\r\n", v)
-	case bool:
-		write(w, map[bool]int64{true: 1}[v], version)
-	case float64:
-		write(w, strconv.FormatFloat(v, 'g', 17, 64), version)
+	case encoded:
+		w.Write(v)
 	case error:
 		fmt.Fprintf(w, "-%s\r\n", strings.ReplaceAll(v.Error(), "\n", " "))
 	case string:
 		fmt.Fprintf(w, "$%d\r\n%s\r\n", len(v), v)
-	case push:
-		fmt.Fprintf(w, "%c%d\r\n", map[bool]rune{false: '*', true: '>'}[version == 3], len(v))
-		for _, one := range v {
-			write(w, one, version)
-		}
 	case []any:
 		fmt.Fprintf(w, "*%d\r\n", len(v))
 		for _, one := range v {
@@ -109,6 +116,6 @@ func write(w *bytes.Buffer, value any, version int) {
 			write(w, v[key], version)
 		}
 	default:
-		write(w, redis.ErrClosed, version)
+		panic(fmt.Sprintf("%T is no type of a reply", value))
 	}
 }

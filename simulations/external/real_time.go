@@ -18,7 +18,7 @@ func (p *Program) RealTime() locks.Subject {
 	of := func(number int) locks.Subject {
 		return locks.Subject{Name: p.command, New: func(client redis.UniversalClient, name string) locks.Locker {
 			p.release(number, p.inRealTime[number])
-			p.inRealTime[number] = p.acquire(number)
+			p.inRealTime[number] = p.acquireFor(number, name)
 			h := newRealTimeHolder(client, p.inRealTime[number], name)
 			return h.offers.locker(h)
 		}}
@@ -45,12 +45,13 @@ func newRealTimeHolder(client redis.UniversalClient, p *process, name string) *h
 		<-r.served       // otherwise, it could take a command of the next run
 		r.calling.Lock() // until no call waits for a result
 		defer r.calling.Unlock()
-		p.useClient(nil)
+		p.useServer(nil)
 		p.locks.endRun()
 	}
 	p.inRealTime.Store(true)
-	p.useClient(client)
-	go r.serve(client)
+	server := newUpstream(client, name)
+	p.useServer(server)
+	go r.serve(server)
 	h := &holder{process: p, execute: r.call}
 	h.create(name)
 	if h.offers.lost {
@@ -60,7 +61,7 @@ func newRealTimeHolder(client redis.UniversalClient, p *process, name string) *h
 }
 
 // serve executes the commands of the program, also between its calls, until the run is over.
-func (r *realTime) serve(client redis.UniversalClient) {
+func (r *realTime) serve(server *upstream) {
 	defer close(r.served)
 	kill := sync.OnceFunc(func() { close(r.killed) })
 	for {
@@ -73,7 +74,7 @@ func (r *realTime) serve(client redis.UniversalClient) {
 						kill()
 					}
 				}()
-				r.process.execute(request, func() reply { return execute(context.Background(), client, request) })
+				r.process.execute(request, func() reply { return execute(context.Background(), server, request) })
 				executed = true
 			}()
 		case <-r.over:

@@ -5,24 +5,35 @@ import (
 	"bytes"
 	"errors"
 	"net"
+	"os"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 )
 
-// connection is one of the program.
+// connection is one of the program. It outlives the runs, and has a link to the server of each.
 type connection struct {
 	process *process
 	net     net.Conn
 	in      *bufio.Reader
 	out     *bytes.Buffer // replies to the commands that have been read
-	version int           // of the protocol
 
-	subscriber *subscriber // nil: none
+	id       int64
+	name     any // of CLIENT SETNAME; nil: none
+	version  int // of the protocol
+	database int
 
-	queued  [][]string // commands after MULTI
-	inMulti bool
+	// These two are protected by process.mu.
+	channels     channels
+	subscribedAs origin // at the last subscription
+
+	multi        *transaction // nil: the connection is not between MULTI and EXEC
+	transactions int          // how many have ended
 }
+
+// lastID is that of the newest connection of all programs.
+var lastID atomic.Int64
 
 func (p *process) accept() {
 	for {
@@ -30,7 +41,7 @@ func (p *process) accept() {
 		if err != nil {
 			return
 		}
-		c := &connection{process: p, net: conn, in: bufio.NewReader(conn), out: new(bytes.Buffer), version: 2}
+		c := &connection{process: p, net: conn, in: bufio.NewReader(conn), out: new(bytes.Buffer), id: lastID.Add(1), version: 2}
 		go c.serve()
 	}
 }
@@ -38,7 +49,7 @@ func (p *process) accept() {
 func (c *connection) serve() {
 	defer func() {
 		_ = c.net.Close()
-		c.endSubscriptions()
+		c.closeLink()
 	}()
 	for !c.process.isKilled() {
 		commands, err := c.read()
@@ -68,51 +79,95 @@ func (c *connection) read() (commands [][]string, err error) {
 // answer writes the replies.
 func (c *connection) answer(commands [][]string) {
 	var pipeline [][]string
-	forward := func(transaction bool) {
-		if pipeline == nil && !transaction {
-			return
+	flush := func() {
+		if pipeline != nil {
+			c.forward(&request{commands: pipeline})
+			pipeline = nil
 		}
-		r := &request{commands: pipeline, transaction: transaction, answer: make(chan reply, 1)}
-		pipeline = nil
-		c.writeReply(r, c.process.forward(r))
 	}
-	for _, command := range commands {
+	for i, command := range commands {
 		name := strings.ToLower(command[0])
 		switch {
-		case c.inMulti && name == "exec":
-			pipeline, c.queued, c.inMulti = c.queued, nil, false
-			forward(true)
-		case c.inMulti && name == "discard":
-			c.queued, c.inMulti = nil, false
-			write(c.out, status("OK"), c.version)
-		case c.inMulti:
-			c.queued = append(c.queued, command)
-			write(c.out, status("QUEUED"), c.version)
-		case name == "multi":
-			forward(false)
-			c.inMulti = true
-			write(c.out, status("OK"), c.version)
+		case c.multi != nil || name == "multi" || name == "exec" || name == "discard":
+			flush()
+			c.answerInTransaction(name, command)
 		case isSubscription(name):
-			forward(false)
+			flush()
 			_, _ = c.out.WriteTo(c.net)
 			c.changeSubscriptions(name, command[1:])
+		case isOwn(command):
+			flush()
+			write(c.out, c.handle(name, command[1:], commands[i+1:]), c.version)
+		case c.process.locks.isLeftOver(&request{commands: commands[i : i+1]}): // it must not fail a whole pipeline
+			flush()
+			write(c.out, errors.New(runIsOver.err), c.version)
 		default:
-			value, handled := c.handle(name, command[1:])
-			if !handled {
-				pipeline = append(pipeline, command)
-				continue
-			}
-			forward(false)
-			write(c.out, value, c.version)
+			pipeline = append(pipeline, c.process.databases.separate(c.database, command))
 		}
 	}
-	forward(false)
+	flush()
+}
+
+// origin returns the present state of the connection.
+func (c *connection) origin() origin { return origin{c, c.version, c.transactions} }
+
+// forward lets the lab execute a request, and writes the replies. It reports whether they are those of the server.
+func (c *connection) forward(r *request) (executed bool) {
+	r.from, r.answer = c.origin(), make(chan reply, 1)
+	if slices.ContainsFunc(r.commands, blocks) {
+		defer c.watch(func([][]string) {}, c.closeLink)() // Redis ends a command that blocks when its connection is closed
+	}
+	answer := c.process.forward(r)
+	c.writeReply(r, answer)
+	return answer.err == ""
+}
+
+// watch calls sent with the commands that the program sends while it waits for a reply, and closed if it closes the
+// connection, until stop is called. The commands remain unread.
+func (c *connection) watch(sent func(commands [][]string), closed func()) (stop func()) {
+	stopped := make(chan struct{})
+	go func() {
+		defer close(stopped)
+		for size := 1; size <= c.in.Size(); size = c.in.Buffered() + 1 {
+			if _, err := c.in.Peek(size); err != nil {
+				if !errors.Is(err, os.ErrDeadlineExceeded) {
+					closed()
+				}
+				return
+			}
+			unread, _ := c.in.Peek(c.in.Buffered())
+			sent(commandsIn(unread))
+		}
+	}()
+	return func() {
+		_ = c.net.SetReadDeadline(time.Unix(1, 0))
+		<-stopped
+		_ = c.net.SetReadDeadline(time.Time{})
+	}
+}
+
+// commandsIn returns the complete commands with which the text begins.
+func commandsIn(text []byte) (commands [][]string) {
+	for in := bufio.NewReader(bytes.NewReader(text)); ; {
+		command, err := readCommand(in)
+		if err != nil || len(command) == 0 {
+			return commands
+		}
+		commands = append(commands, command)
+	}
 }
 
 // unsupported commands would change what the connection is used for.
-var unsupported = []string{"monitor", "sync", "psync"}
+var unsupported = []string{"monitor", "sync", "psync", "reset"}
 
 const notSupported = ", which the lab does not support"
+
+// reject ends the judgement because of a command, and returns the reply to it.
+func (p *process) reject(command string) error {
+	reason := "the program sends " + command + notSupported
+	p.fail(reason)
+	return errors.New("ERR " + reason)
+}
 
 // forward lets the lab execute a request. The simulation allows none between two calls. After the run, requests fail.
 func (p *process) forward(r *request) reply {
@@ -120,7 +175,7 @@ func (p *process) forward(r *request) reply {
 	name := ""
 	for _, command := range r.commands {
 		if name = strings.ToUpper(command[0]); slices.Contains(unsupported, strings.ToLower(name)) {
-			p.fail("the program sends " + name + notSupported)
+			return reply{err: p.reject(name).Error()}
 		}
 	}
 	if p.locks.isLeftOver(r) {
@@ -129,6 +184,7 @@ func (p *process) forward(r *request) reply {
 	p.scripts.insertTexts(r)
 	for p.inCall.Load() || p.inRealTime.Load() || p.inRun.Load() && p.disconnected.Load() {
 		if !p.inCall.Load() {
+			p.locks.setRenewed()
 			select {
 			case p.between <- name:
 			default:
@@ -169,7 +225,7 @@ func (c *connection) writeReply(r *request, answer reply) {
 	}
 	if answer.err != "" {
 		count := len(r.commands)
-		if r.transaction {
+		if r.transaction || r.queued {
 			count = 1
 		}
 		answer.values = slices.Repeat([]any{errors.New(answer.err)}, count)
@@ -178,8 +234,3 @@ func (c *connection) writeReply(r *request, answer reply) {
 		write(c.out, value, c.version)
 	}
 }
-
-// statusCommands return OK as a status and not as a text.
-var statusCommands = []string{"set", "setex", "psetex", "mset", "watch", "unwatch", "flushall", "flushdb", "rename"}
-
-func isStatus(command string) bool { return slices.Contains(statusCommands, strings.ToLower(command)) }

@@ -18,19 +18,25 @@ import (
 
 // connectThroughLab returns an address that passes everything on to the server.
 func connectThroughLab(t *testing.T, server redis.UniversalClient) (address string) {
+	return serveThroughLab(t, server).listener.Addr().String()
+}
+
+// serveThroughLab returns a process that is always in a call, for the lock "order".
+func serveThroughLab(t *testing.T, server redis.UniversalClient) *process {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	p := newProcess()
-	p.listener, p.client = listener, server
+	upstream := newUpstream(server, "order")
+	p.listener, p.server = listener, upstream
 	t.Cleanup(p.kill)
 	p.inCall.Store(true)
 	go p.accept()
 	go func() {
 		for r := range p.requests {
-			go func() { r.answer <- execute(context.Background(), server, r) }()
+			go func() { r.answer <- execute(context.Background(), upstream, r) }()
 		}
 	}()
-	return listener.Addr().String()
+	return p
 }
 
 // requireSameReplies runs a program that prints the replies of two servers, with an empty line between them.

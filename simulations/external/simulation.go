@@ -3,15 +3,13 @@ package external
 import (
 	"context"
 
-	"github.com/redis/go-redis/v9"
-
 	"redislocklab/simulations/bubble/sync"
 	"redislocklab/simulations/foreign/standin"
 )
 
 // simulation executes the calls of a holder in a bubble.
 type simulation struct {
-	client  redis.UniversalClient
+	server  *upstream
 	process *process
 	calling sync.Mutex // the program makes one call at a time
 }
@@ -32,7 +30,7 @@ func (s *simulation) waitForResult(ctx context.Context) (result string) {
 	for {
 		select {
 		case r := <-p.requests:
-			p.execute(r, func() reply { return execute(ctx, s.client, r) })
+			p.execute(r, func() reply { return execute(ctx, s.server, r) })
 		case result := <-p.results:
 			p.refuseIfFailed()
 			p.end()

@@ -1,193 +1,159 @@
 package external
 
 import (
-	"bytes"
-	"context"
 	"errors"
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/redis/go-redis/v9"
 )
 
-// subscriber has the subscriptions of one connection of a program.
-type subscriber struct {
-	connection *connection
-	channels   map[string]map[string]bool // by the command that has subscribed, such as "psubscribe"
-	messages   *redis.PubSub              // of the current run in real time; nil: none
-}
+// Subscriptions exist only in real time. As for a lock in Go, they are no steps of the run.
 
-var subscribing = []string{"subscribe", "psubscribe", "ssubscribe"}
+// channels has those of a connection, by the command that has subscribed, such as "psubscribe".
+type channels map[string]map[string]bool
+
+var subscriptions = strings.Fields("subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe")
 
 // isSubscription reports whether the command changes subscriptions.
-func isSubscription(name string) bool {
-	return slices.Contains(subscribing, name) || slices.Contains([]string{"unsubscribe", "punsubscribe", "sunsubscribe"}, name)
-}
+func isSubscription(name string) bool { return slices.Contains(subscriptions, name) }
 
-// useClient lets the connections of the program receive messages through the client of a run, in real time. A program may
-// still rely on a subscription of an earlier run. nil: the run is over.
-func (p *process) useClient(client redis.UniversalClient) {
+// useServer begins a run in real time. A program may still rely on a subscription of an earlier run. nil: the run is over.
+func (p *process) useServer(server *upstream) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.client = client
-	for _, s := range p.subscribers {
-		if s.messages != nil {
-			_ = s.messages.Close()
-			s.messages = nil
-		}
-		if client != nil {
-			s.subscribeAgain(client)
+	if p.server != nil {
+		p.server.close()
+	}
+	if p.server = server; server == nil {
+		return
+	}
+	for _, c := range p.subscribers {
+		if c.subscribeAgain() != nil {
+			_ = c.net.Close()
 		}
 	}
 }
 
-func (s *subscriber) subscribeAgain(client redis.UniversalClient) {
-	confirmations := 0
-	for command, channels := range s.channels {
-		if len(channels) > 0 {
-			s.send(client, command, slices.Sorted(maps.Keys(channels)))
-			confirmations += len(channels)
+func (c *connection) subscribeAgain() error {
+	for command, all := range c.channels {
+		for channel := range all {
+			l, err := c.process.server.linkOf(c.subscribedAs)
+			if err != nil {
+				return err
+			}
+			l.quiet.Store(true)
+			if _, err := l.subscribe(1, command, channel); err != nil {
+				return err
+			}
+			l.quiet.Store(false)
 		}
 	}
-	for range confirmations { // the program has got them already
-		if _, err := s.messages.Receive(context.Background()); isNetworkError(err) {
-			_ = s.connection.net.Close()
-			return
-		}
-	}
-	if s.messages != nil {
-		go s.forward(s.messages)
-	}
+	return nil
 }
 
-// changeSubscriptions sends the command to Redis. The confirmations and messages arrive in forward.
-func (c *connection) changeSubscriptions(name string, channels []string) {
+// changeSubscriptions sends the command to Redis. If there is no reply, the connection of the program breaks, so that its
+// client can subscribe again.
+func (c *connection) changeSubscriptions(name string, args []string) {
 	p := c.process
 	p.hasSent.Store(true)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.client == nil {
+	if p.server == nil {
 		if p.inRun.Load() {
 			p.fail("the program sends " + strings.ToUpper(name) + ", which cannot be simulated")
 		}
-		c.send(errors.New(runIsOver.err))
+		write(c.out, errors.New(runIsOver.err), c.version)
 		return
 	}
-	if c.subscriber == nil {
-		c.subscriber = &subscriber{connection: c, channels: map[string]map[string]bool{}}
-		p.subscribers = append(p.subscribers, c.subscriber)
+	if c.channels == nil {
+		c.channels, p.subscribers = channels{}, append(p.subscribers, c)
 	}
-	s := c.subscriber
-	isNew := s.messages == nil
-	s.send(p.client, name, channels)
-	if isNew {
-		go s.forward(s.messages)
+	c.subscribedAs = c.origin()
+	if err := c.sendSubscription(name, args); err != nil {
+		_ = c.net.Close()
 	}
 }
 
-// send sends a command that changes subscriptions, and records which there are.
-func (s *subscriber) send(client redis.UniversalClient, name string, channels []string) {
-	ctx := context.Background()
-	if s.messages == nil {
-		s.messages = client.Subscribe(ctx)
+// sendSubscription sends the command, and records the channels.
+func (c *connection) sendSubscription(name string, args []string) error {
+	l, err := c.process.server.linkOf(c.origin())
+	if err != nil {
+		return err
 	}
-	_ = map[string]func(context.Context, ...string) error{
-		"subscribe": s.messages.Subscribe, "psubscribe": s.messages.PSubscribe, "ssubscribe": s.messages.SSubscribe,
-		"unsubscribe": s.messages.Unsubscribe, "punsubscribe": s.messages.PUnsubscribe, "sunsubscribe": s.messages.SUnsubscribe,
-	}[name](ctx, channels...) // forward gets the error
-	command := strings.Replace(name, "unsub", "sub", 1)
-	if command == name {
-		if s.channels[command] == nil {
-			s.channels[command] = map[string]bool{}
-		}
-		for _, channel := range channels {
-			s.channels[command][channel] = true
-		}
-		return
+	kind := strings.Replace(name, "unsub", "sub", 1)
+	if c.channels[kind] == nil {
+		c.channels[kind] = map[string]bool{}
 	}
-	for _, channel := range channels {
-		delete(s.channels[command], channel)
+	affected := args
+	if len(args) == 0 && kind != name {
+		affected = slices.Collect(maps.Keys(c.channels[kind]))
 	}
-	if len(channels) == 0 {
-		clear(s.channels[command])
+	if refusal, err := l.subscribe(len(affected), append([]string{name}, args...)...); refusal != nil || err != nil {
+		c.out.Write(refusal)
+		return err
 	}
-}
-
-// forward passes messages on to the program, until the subscriptions are closed. If the server has closed them, the
-// connection of the program breaks as well, so that its client can subscribe again.
-func (s *subscriber) forward(messages *redis.PubSub) {
-	for {
-		received, err := messages.Receive(context.Background())
-		if isNetworkError(err) {
-			if s.uses(messages) {
-				_ = s.connection.net.Close()
-			}
-			return
-		}
-		if err != nil {
-			s.connection.send(err)
-			continue
-		}
-		switch m := received.(type) {
-		case *redis.Subscription:
-			var channel any = m.Channel
-			if m.Channel == "" {
-				channel = nil
-			}
-			s.connection.send(push{m.Kind, channel, int64(m.Count)})
-		case *redis.Message:
-			s.connection.send(s.pushOf(m))
+	for _, channel := range affected {
+		if kind == name {
+			c.channels[kind][channel] = true
+		} else {
+			delete(c.channels[kind], channel)
 		}
 	}
+	return nil
 }
 
-func (s *subscriber) uses(messages *redis.PubSub) bool {
-	s.connection.process.mu.Lock()
-	defer s.connection.process.mu.Unlock()
-	return s.messages == messages
-}
-
-func (s *subscriber) pushOf(m *redis.Message) push {
-	if m.Pattern != "" {
-		return push{"pmessage", m.Pattern, m.Channel, m.Payload}
+// subscribe sends a command that changes so many subscriptions, and waits for their confirmations. It returns the reply
+// if that is an error.
+func (l *link) subscribe(count int, command ...string) (refusal encoded, err error) {
+	l.subscribes.Store(true)
+	l.unconfirmed.Store(int64(count))
+	reply, err := l.send(command...)
+	if _, refused := reply.value.(serverError); refused {
+		return reply.text, err
 	}
-	s.connection.process.mu.Lock()
-	defer s.connection.process.mu.Unlock()
-	if s.channels["ssubscribe"][m.Channel] {
-		return push{"smessage", m.Channel, m.Payload}
-	}
-	return push{"message", m.Channel, m.Payload}
+	return nil, err
 }
 
-// endSubscriptions ends them when the connection is closed.
-func (c *connection) endSubscriptions() {
-	c.process.mu.Lock()
-	defer c.process.mu.Unlock()
-	if c.subscriber != nil && c.subscriber.messages != nil {
-		_ = c.subscriber.messages.Close()
-	}
-	c.process.subscribers = slices.DeleteFunc(c.process.subscribers, func(s *subscriber) bool { return s == c.subscriber })
-}
-
-// isActive reports whether the connection has a subscription. Then PING has another reply in version 2 of the protocol.
-func (s *subscriber) isActive() bool {
-	if s == nil {
+// passOn sends a message or a confirmation to the program, in the order of the server. It returns false for what ends
+// the wait of a command: the last confirmation, or any other reply.
+func (l *link) passOn(reply serverReply) (done bool) {
+	values, _ := reply.value.([]any)
+	if len(values) < 3 {
 		return false
 	}
-	s.connection.process.mu.Lock()
-	defer s.connection.process.mu.Unlock()
-	for _, channels := range s.channels {
-		if len(channels) > 0 {
+	switch kind, _ := values[0].(string); {
+	case kind == "message" || kind == "pmessage" || kind == "smessage":
+		_, _ = l.program.Write(reply.text)
+		return true
+	case isSubscription(kind):
+		if !l.quiet.Load() {
+			_, _ = l.program.Write(reply.text)
+		}
+		return l.unconfirmed.Add(-1) > 0
+	}
+	return false
+}
+
+// isSubscribed reports whether the connection has a subscription.
+func (c *connection) isSubscribed() bool {
+	c.process.mu.Lock()
+	defer c.process.mu.Unlock()
+	for _, all := range c.channels {
+		if len(all) > 0 {
 			return true
 		}
 	}
 	return false
 }
 
-// send sends a value at once, which is not the reply to the command that is being answered.
-func (c *connection) send(value any) {
-	var text bytes.Buffer
-	write(&text, value, c.version)
-	_, _ = c.net.Write(text.Bytes())
+// closeLink ends the subscriptions and the blocked command of a connection that the program has closed. In the
+// simulation there are no subscriptions, and only the bubble may close its links.
+func (c *connection) closeLink() {
+	p := c.process
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.server != nil {
+		p.server.closeLink(c)
+	}
+	p.subscribers = slices.DeleteFunc(p.subscribers, func(other *connection) bool { return other == c })
 }

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+
+	"redislocklab/simulations/internal/maven"
 )
 
 // language installs the libraries of another language into the folder .build.
@@ -17,6 +19,8 @@ type language struct {
 	folder    string   // in which install runs
 	install   []string // a command
 	installed string   // a file that the command writes. It is up to date if it is newer than the files of the folder
+
+	build func() error // if it is not nil, it replaces the fields above
 
 	once sync.Once
 	err  error // why the libraries cannot be used
@@ -31,11 +35,7 @@ const (
 )
 
 var (
-	java = &language{
-		needs: "a JDK and Maven", programs: []string{"javac", "mvn"}, folder: "../external/java",
-		install:   []string{"mvn", "-q", "-B", "compile", "dependency:copy-dependencies"},
-		installed: "../../.build/java/classes/adapters/RedissonFencedWatchdogLock.class",
-	}
+	java   = &language{build: func() error { return maven.Adapters.Build("../..") }}
 	python = &language{
 		needs: "Python 3 with pip", programs: []string{"python3"}, folder: "adapters/redis-py",
 		install:   []string{"python3", "-m", "pip", "install", "-q", "--target", "../../../../.build/python", "redis==" + redisPyVersion},
@@ -52,6 +52,10 @@ var (
 // prepare installs the libraries, unless that has been done.
 func (l *language) prepare() error {
 	l.once.Do(func() {
+		if l.build != nil {
+			l.err = l.build()
+			return
+		}
 		for _, program := range l.programs {
 			if _, err := exec.LookPath(program); err != nil {
 				l.err = errors.New("this needs " + l.needs)

@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/external"
+	"redislocklab/simulations/internal/maven"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
@@ -32,7 +33,7 @@ type program struct {
 const redissonLease = 2 * time.Second
 
 func redisson(class string, renews bool) *program {
-	command := commands.Java("adapters."+class, "../../.build/java/classes"+string(os.PathListSeparator)+"../../.build/java/dependency/*")
+	command := commands.Java("adapters."+class, maven.Adapters.ClassPath("../.."))
 	return &program{language: java, command: command, renews: renews}
 }
 
