@@ -17,7 +17,7 @@ var roles = []struct{ name, packages string }{
 	{"more locks", "articles beyond beyond/fenced beyond/native beyond/quorum toy"},
 	{"course and commands", "locklab lab commands workshop game"},
 	{"output and documents", "drawing picture report markdown terminal translate docgen excerpt"},
-	{"utilities", "token stacktrace cputime sourcecode internal/apicheck"},
+	{"utilities", "token stacktrace cputime sourcecode internal/apicheck internal/maven"},
 }
 
 // packageTable lists the packages of each role. It fails unless roles has exactly the existing packages.

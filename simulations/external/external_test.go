@@ -61,8 +61,7 @@ func copyTo(t *testing.T, folder string, files ...string) string {
 }
 
 func TestPython(t *testing.T) {
-	requireTool(t, "Python with redis-py (pip install redis)", "python3", "-c", "import redis")
-	requireLikeGo(t, "python3 adapter.py", copyTo(t, t.TempDir(), "adapter.py", "testdata/lock.py"),
+	requireLikeGo(t, "python3 adapter.py", pythonFolder(t, "testdata/lock.py"),
 		explorer.Bounds{}, explorer.Bounds{Actors: 3}, explorer.Bounds{Faults: 1})
 }
 
@@ -79,14 +78,25 @@ func TestPythonErrorHasItsMessage(t *testing.T) {
 	require.EqualError(t, err, "ConnectionError: no server is there")
 }
 
-// Node.js looks for packages in the folders above a program. NODE_MODULES is one that has them.
-func TestNode(t *testing.T) {
+// pythonFolder returns a folder with the adapter for Python and a lock.
+func pythonFolder(t *testing.T, lock string) string {
+	requireTool(t, "Python with redis-py (pip install redis)", "python3", "-c", "import redis")
+	return copyTo(t, t.TempDir(), "adapter.py", lock)
+}
+
+// nodeFolder is like pythonFolder. Node.js looks for packages in the folders above a program. NODE_MODULES is one that has
+// them.
+func nodeFolder(t *testing.T, lock string) string {
 	folder := t.TempDir()
 	if packages := os.Getenv("NODE_MODULES"); packages != "" {
 		require.NoError(t, os.Symlink(packages, filepath.Join(folder, "node_modules")))
 	}
 	requireTool(t, "Node.js with node-redis (npm install redis)", "sh", "-c", "cd "+folder+" && node -e 'import(\"redis\")'")
-	requireLikeGo(t, "node adapter.mjs", copyTo(t, folder, "adapter.mjs", "testdata/lock.mjs"), explorer.Bounds{})
+	return copyTo(t, folder, "adapter.mjs", lock)
+}
+
+func TestNode(t *testing.T) {
+	requireLikeGo(t, "node adapter.mjs", nodeFolder(t, "testdata/lock.mjs"), explorer.Bounds{})
 }
 
 // A program has its own time limits, which are longer than that of a bubble, also if a lock in Go calls it.

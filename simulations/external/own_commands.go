@@ -129,7 +129,7 @@ func (p *process) returnResult(result string) {
 }
 
 // sharesConnection is why a lock cannot be judged if Redis would hold its commands back until the next call.
-const sharesConnection = "the lock uses the connection that waits for the next call: give the adapter a connection of its own for BLPOP"
+const sharesConnection = "the lock and the adapter's BLPOP need separate connections"
 
 // nextCall waits for the next call of the lab. timeout is in seconds; 0: for ever.
 func (c *connection) nextCall(timeout string, following [][]string) any {

@@ -67,7 +67,6 @@ public class Replies {
 
     private static void printScript(Jedis jedis) {
         String script = "return {KEYS[1], 2, false}";
-        jedis.scriptFlush();
         try {
             jedis.evalsha("0123456789012345678901234567890123456789", List.of("key"), List.of());
         } catch (JedisNoScriptException e) {
