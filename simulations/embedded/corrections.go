@@ -16,6 +16,9 @@ import (
 
 // correct answers a command if miniredis would answer it wrongly.
 func (s *Server) correct(peer *server.Peer, command string, args []string) (handled bool) {
+	if command == "EVAL" || command == "EVALSHA" || command == "SCRIPT" {
+		return s.correctNumbers(peer, command, args)
+	}
 	if peer.ClientName == internalPeer {
 		return false
 	}

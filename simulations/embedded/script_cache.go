@@ -40,6 +40,8 @@ type scripts struct {
 	effect        *scriptEffect     // of the running script; nil: none is recorded
 	deterministic bool              // the running script has the same effect in the same situation
 	tokens        tokens            // that the running script sees
+
+	withNumbers sync.Map // SHA-1 -> text, of the loaded scripts that correctNumbers changes
 }
 
 // handleScript executes EVAL and EVALSHA with the cache. It returns false if miniredis has to execute the

@@ -55,6 +55,9 @@ func TestLinkBreaks(t *testing.T) {
 
 // BLPOP outlasts the time limit of the lab's client, and ends when the program closes its connection.
 func TestBlockedCommand(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	server := realredis.Start(t)
 	const limit = time.Second / 2
 	direct, client := server.Client(), server.Client(func(o *redis.Options) { o.ReadTimeout = limit })

@@ -18,6 +18,9 @@ import (
 
 // A program gets the same bytes through the lab as from Redis, in real time and in the simulation.
 func TestRepliesAreUnchanged(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
 	text, err := os.ReadFile("testdata/sequences.txt")
 	require.NoError(t, err)
 	server := realredis.Start(t)
