@@ -146,7 +146,8 @@ func (r *roundTrip) requestLost(timedOut bool) bool {
 	if timedOut {
 		command.Reply = trace.Reply{Error: true, Text: "no reply"}
 	}
-	p.AddToHistory(rt.Now(), r.server.name, "lost "+command.Name+" "+firstArg(r.cmd))
+	name, arg := bySHA(r.cmd)
+	p.AddToHistory(rt.Now(), r.server.name, "lost "+name+" "+arg)
 	p.Record(trace.Event{Kind: trace.Lost, Command: command, Node: r.server.name, Callers: &r.callers})
 	return true
 }
