@@ -80,7 +80,7 @@ func TestLockSharesConnectionWithCalls(t *testing.T) {
 	client := redis.NewClient(&redis.Options{Addr: miniredis.RunT(t).Addr()})
 	defer client.Close()
 	for _, pause := range []time.Duration{0, 10 * time.Millisecond} {
-		p := serveThroughLab(t, client)
+		p := serveThroughLab(t, newUpstream(client, "order"))
 		c := dial(t, p.listener.Addr().String())
 		c.send("BLPOP", callsKey, "0")
 		c.send("PING")
@@ -110,11 +110,12 @@ func TestUsersDataAreNotTouched(t *testing.T) {
 		"DEL order stock", "MSET order 1 stock 1", "RENAME order stock", "SORT order STORE stock", "MULTI; INCR stock; EXEC",
 		`EVAL "return redis.call('del', KEYS[2])" 2 order stock`,
 	} {
-		p := serveThroughLab(t, databases[1])
+		p := serveThroughLab(t, newUpstream(databases[1], "order"))
 		replies := repliesTo(t, p.listener.Addr().String(), "2", sequence)
 		require.NotEmpty(t, p.failed, "%s: %q", sequence, replies)
 	}
-	replies := repliesTo(t, connectThroughLab(t, databases[1]), "2", "SELECT 2; SET order 1; SELECT 0; SET order 2")
+	p := serveThroughLab(t, newUpstream(databases[1], "order"))
+	replies := repliesTo(t, p.listener.Addr().String(), "2", "SELECT 2; SET order 1; SELECT 0; SET order 2")
 	require.Equal(t, strings.Repeat("+OK\r\n", 4), strings.Join(replies, ""))
 	for number, want := range [][]string{{"stock"}, {"stock", "order", "db0:order"}, {"stock"}} {
 		require.ElementsMatch(t, want, databases[number].Keys(ctx, "*").Val())

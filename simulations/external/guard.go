@@ -30,14 +30,13 @@ var wholeServerInScript = regexp.MustCompile(`(?i)call\s*\(\s*['"](flushall|flus
 
 // forbids returns why the server must not get a command; "": it may.
 func (u *upstream) forbids(command []string) (reason string) {
-	address := u.client.Options().Addr
-	if address == inProcess {
+	if !u.isReal {
 		return ""
 	}
 	if name := changesWholeServer(command); name != "" {
 		return "the lab does not send " + strings.ToUpper(name) + " to a real server, because it changes more than the keys of the lock"
 	}
-	if users, err := redis.ParseURL(os.Getenv("REDIS_URL")); err != nil || users.Addr != address {
+	if users, err := redis.ParseURL(os.Getenv("REDIS_URL")); err != nil || users.Addr != u.client.Options().Addr {
 		return ""
 	}
 	for _, i := range keysOf(command) {

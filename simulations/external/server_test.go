@@ -18,15 +18,16 @@ import (
 
 // connectThroughLab returns an address that passes everything on to the server.
 func connectThroughLab(t *testing.T, server redis.UniversalClient) (address string) {
-	return serveThroughLab(t, server).listener.Addr().String()
+	upstream := newUpstream(server, "order")
+	upstream.isReal = false // the server is that of the test, which may empty it
+	return serveThroughLab(t, upstream).listener.Addr().String()
 }
 
-// serveThroughLab returns a process that is always in a call, for the lock "order".
-func serveThroughLab(t *testing.T, server redis.UniversalClient) *process {
+// serveThroughLab returns a process that is always in a call.
+func serveThroughLab(t *testing.T, upstream *upstream) *process {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	p := newProcess()
-	upstream := newUpstream(server, "order")
 	p.listener, p.server = listener, upstream
 	t.Cleanup(p.kill)
 	p.inCall.Store(true)

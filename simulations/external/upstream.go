@@ -16,6 +16,7 @@ import (
 type upstream struct {
 	client *redis.Client
 	lock   string // the name of the lock in this run
+	isReal bool   // the server does not run inside of this process: see guard.go
 
 	mu     sync.Mutex
 	links  map[*connection]*link
@@ -27,6 +28,7 @@ func newUpstream(client redis.UniversalClient, lock string) *upstream {
 	u := &upstream{lock: lock, links: map[*connection]*link{}}
 	if client != nil {
 		u.client = client.(*redis.Client)
+		u.isReal = u.client.Options().Addr != inProcess
 		u.client.AddHook(lastHook{sendOverLink})
 	}
 	return u

@@ -25,7 +25,7 @@ public class Replies {
         for (RedisProtocol protocol : RedisProtocol.values()) {
             DefaultJedisClientConfig config = DefaultJedisClientConfig.builder().protocol(protocol).build();
             try (Jedis jedis = new Jedis(address, config); JedisPooled pool = new JedisPooled(address, config)) {
-                jedis.del("key", "hash", "n");
+                jedis.flushAll();
                 print(jedis.set("key", "a", SetParams.setParams().px(10_000)), jedis.set("key", "b", SetParams.setParams().nx()), jedis.get("none"));
                 print(jedis.hset("hash", Map.of("a", "1")), jedis.hgetAll("hash"), jedis.incrByFloat("n", 0.5), jedis.pttl("none"));
                 printScript(jedis);
@@ -67,6 +67,7 @@ public class Replies {
 
     private static void printScript(Jedis jedis) {
         String script = "return {KEYS[1], 2, false}";
+        jedis.scriptFlush();
         try {
             jedis.evalsha("0123456789012345678901234567890123456789", List.of("key"), List.of());
         } catch (JedisNoScriptException e) {

@@ -7,7 +7,7 @@ import redis
 
 def print_replies(address, protocol):
     r = redis.Redis.from_url("redis://" + address, decode_responses=True, protocol=protocol)
-    r.delete("key", "hash", "list", "n")
+    r.flushall()
     print(r.ping(), r.set("key", "a", px=10_000), r.set("key", "b", nx=True), r.get("none"), r.pttl("none"))
     print(r.hset("hash", mapping={"a": 1, "b": 2}), r.hgetall("hash"), r.rpush("list", 1, 2), r.blpop("list", 1), r.incrbyfloat("n", 0.5))
     script = r.register_script("return {KEYS[1], ARGV[1], 2, false}")
