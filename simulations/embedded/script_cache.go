@@ -40,6 +40,8 @@ type scripts struct {
 	effect        *scriptEffect     // of the running script; nil: none is recorded
 	deterministic bool              // the running script has the same effect in the same situation
 	tokens        tokens            // that the running script sees
+
+	withNumbers sync.Map // SHA-1 -> text, of the loaded scripts that correctNumbers changes
 }
 
 // handleScript executes EVAL and EVALSHA with the cache. It returns false if miniredis has to execute the
@@ -191,8 +193,12 @@ func calledByScript(peer *server.Peer) bool {
 	return peer.Ctx != nil && contextField(peer, "nested").Bool()
 }
 
+func inTransaction(peer *server.Peer) bool {
+	return peer.Ctx != nil && !contextField(peer, "transaction").IsNil()
+}
+
 func inTransactionOrOtherDatabase(peer *server.Peer) bool {
-	return peer.Ctx != nil && (!contextField(peer, "transaction").IsNil() || contextField(peer, "selectedDB").Int() != 0)
+	return inTransaction(peer) || peer.Ctx != nil && contextField(peer, "selectedDB").Int() != 0
 }
 
 // contextField returns an unexported field of what miniredis keeps for a connection.
