@@ -13,10 +13,10 @@ var roles = []struct{ name, packages string }{
 	{"check of a lock", "world judge explorer simulations internal/races locks preflight contract verdict"},
 	{"check of an application", "internal/appcheck shop internal/shopcheck"},
 	{"code of users", "locktest userlock foreign foreign/standin external"},
-	{"servers and clock", "embedded realredis clienthook bubble bubble/sync internal/stall"},
+	{"servers and clock", "embedded internal/lacks realredis clienthook bubble bubble/sync internal/stall"},
 	{"more locks", "articles beyond beyond/fenced beyond/native beyond/quorum toy"},
 	{"course and commands", "locklab lab commands workshop game"},
-	{"output and documents", "drawing picture report markdown terminal translate docgen excerpt"},
+	{"output and documents", "drawing picture report markdown terminal internal/printable translate docgen excerpt"},
 	{"utilities", "token stacktrace cputime sourcecode internal/apicheck"},
 }
 

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf8"
 
+	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
 )
@@ -110,15 +110,8 @@ func shorten(value string) string {
 // longest is the number of letters of a reply that are drawn.
 const longest = 60
 
-// plain replaces everything that does not belong into one printed line: a lock may send anything.
-func plain(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return '?'
-	}, text)
-}
+// plain returns a text that fits into a timeline: a lock may send anything.
+func plain(text string) string { return printable.Line(text, 200) }
 
 // seconds formats a number of units; text that is no number stays as it is.
 func seconds(n string, unit time.Duration) string {

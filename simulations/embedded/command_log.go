@@ -1,6 +1,9 @@
 package embedded
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -10,8 +13,10 @@ import (
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/alicebob/miniredis/v2/server"
+	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/lacks"
 )
 
 // commandLog records what the judge and the explorer must know about the commands of a server and of its
@@ -57,9 +62,7 @@ func handleTime(peer *server.Peer, command string, args []string) (handled bool)
 func (l *commandLog) record(m *miniredis.Miniredis, command string, args []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.unsupported == "" {
-		l.unsupported = unsupported(m, command, args)
-	}
+	l.recordUnsupported(unsupported(m, command, args))
 	if slices.Contains(sideChannelCommands, command) {
 		l.sideChannels++
 	}
@@ -99,40 +102,48 @@ func (s *Server) Told() int {
 	return s.log.sideChannels
 }
 
-// Lacks returns the first command that a client has sent and that this server cannot execute like a real
-// one, such as "HPEXPIRE"; "": there was none.
+// Lacks returns the first feature that a client has used and that this server cannot execute like a real
+// one, such as "HPEXPIRE" or "cmsgpack"; "": there was none.
 func (s *Server) Lacks() string {
 	s.log.mu.Lock()
 	defer s.log.mu.Unlock()
 	return s.log.unsupported
 }
 
-// unsupported returns the command, with the option that is the reason, if the server cannot execute it
-// like a real one; "": it can.
+// unsupported returns the command, or the part of it, that the server cannot execute like a real one; "": it can.
 func unsupported(m *miniredis.Miniredis, command string, args []string) string {
-	indexOf := func(options ...string) int {
-		return slices.IndexFunc(args, func(arg string) bool { return slices.Contains(options, strings.ToUpper(arg)) })
+	switch {
+	case (command == "EVAL" || command == "EVAL_RO") && len(args) > 0:
+		return analyze(args[0]).lacks
+	case command == "SCRIPT" && len(args) == 2 && strings.EqualFold(args[0], "LOAD"):
+		return analyze(args[1]).lacks
 	}
-	switch command {
-	case "WAIT", "WAITAOF": // miniredis has no replicas, and answers at once
-		return command
-	case "SET":
-		if i := indexOf("IFEQ", "IFNE", "IFDEQ", "IFDNE"); i > 1 {
-			return "SET " + strings.ToUpper(args[i])
-		}
-	case "CLIENT":
-		if i := indexOf("TRACKING", "PAUSE", "UNBLOCK", "KILL"); i == 0 {
-			return "CLIENT " + strings.ToUpper(args[0])
-		}
-	case "SUBSCRIBE", "PSUBSCRIBE":
-		if slices.ContainsFunc(args, func(channel string) bool { return strings.HasPrefix(channel, "__key") }) {
-			return "keyspace events"
+	if feature := lacks.InCommand(command, args); feature != "" || m.Server().IsRegisteredCommand(command) {
+		return feature
+	}
+	return command
+}
+
+// recordErrors notices the errors with which the server refuses a part of a command that it knows.
+func (l *commandLog) recordErrors(cmds []redis.Cmder, err error) {
+	if err == nil || errors.Is(err, redis.Nil) && len(cmds) == 1 {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, cmd := range cmds {
+		if failed := cmp.Or(cmd.Err(), err); len(cmd.Args()) > 1 && (len(cmds) == 1 || cmd.Err() != nil) {
+			l.recordUnsupported(lacks.InError(cmd.Name(), fmt.Sprint(cmd.Args()[1]), failed.Error()))
 		}
 	}
-	if !m.Server().IsRegisteredCommand(command) {
-		return command
+}
+
+// recordUnsupported keeps the first feature that is not "". The caller holds the mutex.
+func (l *commandLog) recordUnsupported(feature string) {
+	if l.unsupported == "" && feature != "" {
+		l.unsupported = feature
+		lacks.Report(feature)
 	}
-	return ""
 }
 
 // setsLease reports whether the command sets the lease of an existing key. If the new lease equals the old

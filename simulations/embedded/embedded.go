@@ -86,13 +86,14 @@ func (s *Server) dial() (net.Conn, error) {
 var errRefused = &net.OpError{Op: "dial", Net: "tcp", Err: errors.New("connection refused")}
 
 // Carry calls send, which sends the commands. The lease counts exclude an aborted transaction.
-func (s *Server) Carry(cmds []redis.Cmder, send func() error) error {
+func (s *Server) Carry(cmds []redis.Cmder, send func() error) (err error) {
+	defer func() { s.log.recordErrors(cmds, err) }()
 	s.singleCommand.Store(len(cmds) == 1)
 	if len(cmds) == 1 {
 		return send()
 	}
 	before := s.log.copyLeaseSets()
-	err := send()
+	err = send()
 	if errors.Is(err, redis.TxFailedErr) {
 		s.log.restoreLeaseSets(before)
 	}

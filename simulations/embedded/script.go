@@ -7,11 +7,14 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+
+	"redislocklab/simulations/internal/lacks"
 )
 
 // scriptInfo says what the effect of a Lua script can depend on.
 type scriptInfo struct {
 	sha            string // as in EVALSHA
+	lacks          string // what it uses, and this server does not have
 	usesSets       bool
 	mentionsTime   bool
 	looksAtLetters bool
@@ -33,6 +36,7 @@ func analyze(text string) *scriptInfo {
 	sha := sha1.Sum([]byte(text))
 	s := &scriptInfo{
 		sha:            hex.EncodeToString(sha[:]),
+		lacks:          lacks.InScript(text),
 		usesSets:       usesSets.MatchString(text),
 		mentionsTime:   mentionsTime(text),
 		looksAtLetters: looksAtLetters(text),

@@ -3,13 +3,14 @@
 // lab sends each command of the program through the simulated client, so that it stops at the same points as a
 // command of a lock in Go. Start with Program.
 //
-//   - program.go starts and ends the processes.
+//   - program.go starts and ends the processes, and watch.go limits their time.
 //   - holder.go makes the calls, and offers.go the optional ones.
 //   - try.go refuses programs whose calls cannot be judged.
 //   - simulation.go and real_time.go wait for their results.
 //   - server.go answers the connections of a program, with own_commands.go, subscribe.go and protocol.go.
 //   - execute.go sends the commands.
 //   - scripts.go and held_locks.go keep what outlives a run.
+//   - history.go and isolation.go keep runs independent, and own_clock.go notices timestamps.
 package external
 
 import (
@@ -33,6 +34,9 @@ type Program struct {
 	started chan *process
 
 	inRealTime map[int]*process // of the current run in real time, or of the last one
+
+	isolation isolation
+	clock     ownClock
 
 	findOffersOnce sync.Once
 	offers         offers
@@ -130,6 +134,10 @@ func (p *Program) Restart() {
 // release ends the call that a run has left behind, and keeps the process for the next run.
 func (p *Program) release(number int, one *process) {
 	if one == nil || !one.finishCall() {
+		return
+	}
+	if !p.isolation.allows(&one.history) {
+		one.kill()
 		return
 	}
 	p.mu.Lock()

@@ -13,8 +13,6 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
-
-	"redislocklab/simulations/foreign/standin"
 )
 
 // process is a running program. The goroutines and channels here are outside of all bubbles, so that the program runs
@@ -32,12 +30,12 @@ type process struct {
 
 	inRun        atomic.Bool
 	inCall       atomic.Bool
-	call         atomic.Value // the name of the current call, or of the last one
-	awaitsResult atomic.Bool  // of the current call
-	inRealTime   atomic.Bool  // the run allows commands between two calls
-	hasSent      atomic.Bool  // a command to Redis; see CheckTry
-	disconnected atomic.Bool  // in this run: its client may send a command again after its call, and waits for the next one
-	progress     atomic.Int64 // calls, and commands with their replies
+	call         atomic.Pointer[string] // the current call, or the last one
+	awaitsResult atomic.Bool            // of the current call
+	inRealTime   atomic.Bool            // the run allows commands between two calls
+	hasSent      atomic.Bool            // a command to Redis; see CheckTry
+	disconnected atomic.Bool            // in this run: its client may send a command again after its call, and waits for the next one
+	progress     atomic.Int64           // calls, and commands with their replies
 
 	killed  chan struct{} // closed by kill
 	killing sync.Once
@@ -47,6 +45,11 @@ type process struct {
 
 	locks   heldLocks
 	scripts scripts
+	history history
+
+	// All processes of a program share these.
+	isolation *isolation
+	clock     *ownClock
 
 	client      redis.UniversalClient // for subscriptions, in real time; nil: there are none
 	subscribers []*subscriber
@@ -58,13 +61,15 @@ func newProcess() *process {
 	return &process{
 		calls: make(chan string, 1), results: make(chan string), requests: make(chan *request), failed: make(chan string, 2),
 		between: make(chan string, 1), killed: make(chan struct{}),
-		pending: map[*request]bool{},
+		pending: map[*request]bool{}, isolation: new(isolation), clock: new(ownClock),
 	}
 }
 
 // startProcess starts a program, which connects to a socket of its own.
 func (source *Program) startProcess() *process {
 	p := newProcess()
+	p.isolation, p.clock = &source.isolation, &source.clock
+	p.clock.tick()
 	go p.watch() // also while Java compiles
 	command, environment, err := source.forJava()
 	if err == nil {
@@ -94,47 +99,11 @@ func (source *Program) startProcess() *process {
 	return p
 }
 
-// The lab waits so long for the next command or result of a program.
-const (
-	startPatience = 30 * time.Second // it may have to compile first
-	callPatience  = 10 * time.Second
-)
-
-// watch reports a program that does not go on. Until the process is killed, it counts as progress of the judge that there
-// is a time limit.
-func (p *process) watch() {
-	const interval = time.Second / 4
-	last, waited := int64(0), time.Duration(0)
-	for range time.Tick(interval) {
-		if p.isKilled() {
-			return
-		}
-		now, patience := p.progress.Load(), callPatience
-		if now <= 1 {
-			patience = startPatience
-		}
-		if waited += interval; now != last || !p.inCall.Load() || p.waits() {
-			last, waited = now, 0
-		}
-		if standin.Heart.Add(1); waited >= patience {
-			p.fail(fmt.Sprintf("the program has not answered %q for %s", p.call.Load(), patience))
-			return
-		}
-	}
-}
-
-// waits reports whether the program waits for the lab.
-func (p *process) waits() bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return len(p.pending) > 0
-}
-
 // begin passes a call to the program.
 func (p *process) begin(call string) {
 	p.progress.Add(1)
-	name, _, _ := strings.Cut(call, " ")
-	p.call.Store(name)
+	p.history.beginCall(call)
+	p.call.Store(&call)
 	p.inRun.Store(true)
 	p.inCall.Store(true)
 	p.awaitsResult.Store(true)
@@ -142,7 +111,10 @@ func (p *process) begin(call string) {
 }
 
 // end ends a call after its result.
-func (p *process) end() { p.inCall.Store(false) }
+func (p *process) end(result string) {
+	p.isolation.compare(p.history.endCall(result, p.inRealTime.Load()))
+	p.inCall.Store(false)
+}
 
 // refuseIfFailed refuses the lock if the program has failed before the result that it has just returned.
 func (p *process) refuseIfFailed() {
@@ -155,6 +127,11 @@ func (p *process) refuseIfFailed() {
 
 // execute lets the lab execute a request of the program.
 func (p *process) execute(r *request, run func() reply) {
+	if !p.history.admit(r) {
+		r.answer <- runIsOver
+		return
+	}
+	p.clock.observe(r)
 	p.mu.Lock()
 	p.pending[r] = true
 	p.mu.Unlock()
@@ -163,11 +140,17 @@ func (p *process) execute(r *request, run func() reply) {
 	delete(p.pending, r)
 	p.mu.Unlock()
 	p.progress.Add(1)
+	if answer.err != "" || answer.disconnect {
+		p.history.commandFailed()
+	}
 	r.answer <- answer
 }
 
 // runIsOver is the reply to commands of a call that the lab has abandoned.
 var runIsOver = reply{err: "ERR the run is over"}
+
+// maxRefused is how many commands of an abandoned call fail. Then the program probably tries again for ever.
+const maxRefused = 20
 
 // finishCall ends a call that the lab has abandoned, because its run is over: until the program returns, its commands
 // fail. It returns false if no other run can use the process: that does not help, or the client may still resend a
@@ -189,12 +172,16 @@ func (p *process) finishCall() bool {
 	}
 	clear(p.pending)
 	p.mu.Unlock()
-	for p.inCall.Load() {
+	for refused := 0; p.inCall.Load(); refused++ {
+		if refused > maxRefused {
+			p.kill()
+			return false
+		}
 		select {
 		case r := <-p.requests:
 			r.answer <- runIsOver
 		case <-p.results:
-			p.end()
+			p.inCall.Store(false)
 		case <-p.failed:
 			p.kill()
 			return false

@@ -90,7 +90,7 @@ func (r *realTime) call(_ context.Context, text string) (result string) {
 	r.process.begin(text)
 	select {
 	case result = <-r.process.results:
-		r.process.end()
+		r.process.end(result)
 	case <-r.killed:
 		runtime.Goexit()
 	case <-r.over:
@@ -158,5 +158,5 @@ func sendsBetweenCalls(command string) string {
 // reason without the output of the program.
 func NeedsRealTime(reason string) (short string, found bool) {
 	short, _, _ = strings.Cut(reason, ";")
-	return short, strings.HasPrefix(short, "the program sends ") && !strings.HasSuffix(short, notSupported)
+	return short, MetLimit(short) || strings.HasPrefix(short, "the program sends ") && !strings.HasSuffix(short, notSupported)
 }

@@ -13,6 +13,18 @@ func refuse(reason string, p *process) {
 	if printed := p.lastOutput(); printed != "" {
 		reason += "; its last output: " + strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
 	}
+	exit(reason)
+}
+
+const uses = "the program uses "
+
+// RefuseSimulation ends this process, because the program uses a feature that the simulation lacks. See NeedsRealTime.
+func RefuseSimulation(feature string) { exit(uses + feature + ", which cannot be simulated") }
+
+// MetLimit reports whether a reason comes from RefuseSimulation.
+func MetLimit(reason string) bool { return strings.HasPrefix(reason, uses) }
+
+func exit(reason string) {
 	fmt.Fprintf(os.Stderr, "\n%s%s\n", standin.Refused, reason)
 	os.Exit(1)
 }

@@ -33,9 +33,12 @@ func (s *simulation) waitForResult(ctx context.Context) (result string) {
 		select {
 		case r := <-p.requests:
 			p.execute(r, func() reply { return execute(ctx, s.client, r) })
+			if p.clock.isRead() {
+				RefuseSimulation(ownClockFeature)
+			}
 		case result := <-p.results:
 			p.refuseIfFailed()
-			p.end()
+			p.end(result)
 			return result
 		case reason := <-p.failed:
 			refuse(reason, p)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 )
 
@@ -92,8 +93,10 @@ func (b *backend) Carry(cmds []redis.Cmder, send func() error) error {
 	if b.needsText(cmd) {
 		return noScript{}
 	}
-	b.inFlight.RLock()
-	defer b.inFlight.RUnlock()
+	if !sim.WaitsForData(cmd.Name()) { // an interrupt must not wait for it
+		b.inFlight.RLock()
+		defer b.inFlight.RUnlock()
+	}
 	b.recordKeys(cmds)
 	err := send()
 	if isRefusal(err) && !errors.Is(err, redis.Nil) && !errors.Is(err, redis.TxFailedErr) && !redis.HasErrorPrefix(err, "NOSCRIPT") {

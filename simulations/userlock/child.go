@@ -78,6 +78,8 @@ type session struct {
 	program  *external.Program
 	realTime locks.Subject // the same lock in real time
 	unfit    string        // why the races cannot run in real time; "": they can
+
+	failsInRealTime bool // see leaveIfOnlySimulationFails
 }
 
 // Judge judges a lock in a child process, and ends it. The program that package foreign builds calls it. One element
@@ -136,6 +138,7 @@ func (s *session) run() {
 		s.subject, s.realTime = s.program.Subject(), s.program.RealTime()
 	}
 	s.subject.Name = s.name()
+	s.observeLacks()
 	switch {
 	case s.Play != "":
 		os.Exit(gameExit + int(s.playGame()))
@@ -172,7 +175,7 @@ func (s *session) judge(steps []step, stopAtFirstBreak bool) {
 	for i, step := range steps {
 		s.results.Remaining = len(steps) - i
 		s.report(step.Finding)
-		found := step.run(step.Finding)
+		found := s.take(step)
 		s.report(found)
 		if found.Verdict != verdict.Holds && stopAtFirstBreak {
 			break
@@ -180,6 +183,14 @@ func (s *session) judge(steps []step, stopAtFirstBreak bool) {
 	}
 	s.results.Remaining = 0
 	s.write()
+}
+
+// take returns the result of a step.
+func (s *session) take(step step) Finding {
+	if step.Bounds != nil { // the step may consist of several explorations: see exploreWithin
+		return step.run(step.Finding)
+	}
+	return s.independently(func() Finding { return step.run(step.Finding) })
 }
 
 // report adds a finding, or replaces the last one if that has no verdict yet.

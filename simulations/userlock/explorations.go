@@ -96,15 +96,9 @@ func (c Conclusion) Untried() string {
 	return ""
 }
 
-// exploreWithin explores for at most so long. 0: there is no time limit. If a program is not judged, as when its runs
-// cannot be reproduced, it tries again with new processes: an earlier run may have left the old ones in another state.
+// exploreWithin explores for at most so long. 0: there is no time limit.
 func (s *session) exploreWithin(timeLimit time.Duration, bounds explorer.Bounds) Finding {
-	found := s.exploreOnce(timeLimit, bounds)
-	if s.program != nil && found.Verdict == verdict.NotJudged {
-		s.program.Restart()
-		return s.exploreOnce(timeLimit, bounds)
-	}
-	return found
+	return s.independently(func() Finding { return s.exploreOnce(timeLimit, bounds) })
 }
 
 func (s *session) exploreOnce(timeLimit time.Duration, bounds explorer.Bounds) Finding {
@@ -113,6 +107,9 @@ func (s *session) exploreOnce(timeLimit time.Duration, bounds explorer.Bounds) F
 	return f.with(explorer.ExploreWhile(s.t, s.subject, bounds, func(soFar verdict.Report) bool {
 		f.Schedules = soFar.Schedules
 		s.report(f)
+		if s.program != nil && s.program.KeepsState() { // the exploration is repeated
+			return false
+		}
 		return timeLimit == 0 || time.Since(start) < timeLimit
 	}))
 }

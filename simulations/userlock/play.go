@@ -24,7 +24,7 @@ func (l Lock) Play(ctx context.Context, root string, in io.Reader, out io.Writer
 	program, err := l.build(ctx, root)
 	if err != nil {
 		judged, err := refused(err)
-		return 0, judged, err
+		return 0, judged.printable(), err
 	}
 	defer program.remove()
 	request := request{Lock: l, Play: "pipe"}
@@ -45,7 +45,7 @@ func (l Lock) Play(ctx context.Context, root string, in io.Reader, out io.Writer
 	}
 	var judged Judged
 	judged.Printed, judged.Reason, judged.Crash = program.explainExit(stderr.String())
-	return 0, judged, nil
+	return 0, judged.printable(), nil
 }
 
 // gameExit is added to the exit status of a child process whose game has ended.
@@ -53,7 +53,9 @@ const gameExit = 100
 
 // playGame runs in the child process.
 func (s *session) playGame() game.End {
-	go func() { // a player may think for a long time
+	out := os.Stdout
+	os.Stdout = os.Stderr // what the lock prints must not reach the terminal
+	go func() {           // a player may think for a long time
 		for range time.Tick(time.Second) {
 			standin.Heart.Add(1)
 		}
@@ -66,7 +68,7 @@ func (s *session) playGame() game.End {
 	commands.CallWith(cmp.Or(os.Getenv(commands.CallerVariable), "make"))
 	g := game.Game{
 		T: s.t, Levels: []locks.Subject{s.subject}, Bounds: s.Bounds,
-		In: os.Stdin, Out: os.Stdout, Terminal: s.Play == "terminal",
+		In: os.Stdin, Out: out, Terminal: s.Play == "terminal",
 		DescribeReplay: func(_ locks.Subject, schedule string, promises []judge.Invariant) string {
 			actors := ""
 			if n := s.Bounds.Actors; n != 0 && n != explorer.ActorsIn(schedule) {

@@ -139,9 +139,7 @@ func follow(file string, progress func(Finding), stop <-chan struct{}) {
 		case <-time.After(time.Second / 4):
 		}
 		if r, err := readResults(file); err == nil && len(r.Findings) > 0 {
-			current := r.Findings[len(r.Findings)-1]
-			current.render()
-			progress(current)
+			progress(Judged{Findings: r.Findings[len(r.Findings)-1:]}.printable().Last())
 		}
 	}
 }
@@ -156,9 +154,6 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 	}
 	j = r.Judged
 	j.Printed = p.lock.RealPaths(output)
-	for i := range j.Findings {
-		j.Findings[i].render()
-	}
 	switch {
 	case r.Remaining == 0:
 	case end.ExitCode() < 0: // killed, though not by the judge
@@ -167,6 +162,9 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 		j.Printed, j.Reason, j.Crash = p.explainExit(output)
 	}
 	j.Printed = ofLastRun(j.Printed)
+	if feature, err := os.ReadFile(lacksFile(file)); err == nil {
+		j.excuse(string(feature))
+	}
 	return j, r.Remaining, nil
 }
 

@@ -104,7 +104,7 @@ func (s *session) realTimeSteps() (steps []step) {
 			continue
 		}
 		if len(steps) == 0 && s.unfit == "" {
-			s.unfit = whyUnusable(s.realTime)
+			s.unfit = s.whyUnfit()
 		}
 		if server == nil && s.unfit == "" {
 			server = realredis.StartIfInstalled(s.t)
@@ -115,28 +115,31 @@ func (s *session) realTimeSteps() (steps []step) {
 		case server == nil:
 			steps = append(steps, notJudged(race, s.whyRealTime()+", and there is no server for that: install redis-server, or set REDIS_URL"))
 		default:
-			steps = append(steps, s.serverStep(*server, race, s.onServer()))
+			steps = append(steps, s.serverStep(patientClients(*server), race, s.onServer()))
 		}
 	}
 	return steps
 }
 
+// The ways in which a lock does not work at all.
+const (
+	cannotAcquire  = "no process can acquire the lock, although it is free"
+	doesNotRelease = "Unlock does not release the lock"
+)
+
 // whyUnusable returns why the lock does not even work without a race, in which it would keep most promises; "": it works.
-func whyUnusable(subject locks.Subject) (reason string) {
-	locks.WithRedis(func(connect func() redis.UniversalClient) {
-		for process, problem := range []string{"no process can acquire the lock, although it is free", "Unlock does not release the lock"} {
-			lock := subject.As(process).New(connect(), nameOfSample)
-			acquired, err := lock.TryLock(context.Background(), world.TTL)
-			if !acquired {
-				if reason = problem; err != nil {
-					reason += ": " + err.Error()
-				}
-				return
-			}
-			_ = lock.Unlock(context.Background())
+func whyUnusable(subject locks.Subject, connect func() redis.UniversalClient) string {
+	for process, problem := range []string{cannotAcquire, doesNotRelease} {
+		lock := subject.As(process).New(connect(), nameOfSample)
+		switch acquired, err := lock.TryLock(context.Background(), world.TTL); {
+		case !acquired && err != nil:
+			return problem + ": " + err.Error()
+		case !acquired:
+			return problem
 		}
-	})
-	return reason
+		_ = lock.Unlock(context.Background())
+	}
+	return ""
 }
 
 func (s *session) whyRealTime() string {

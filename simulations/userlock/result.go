@@ -64,7 +64,6 @@ func (j *Judged) processEnded(reason, crash string) (canContinue bool) {
 	if reason != "" {
 		last = last.with(verdict.Report{Verdict: verdict.NotJudged, Reason: reason})
 	}
-	last.render()
 	j.Findings[len(j.Findings)-1] = last
 	return true
 }

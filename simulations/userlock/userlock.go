@@ -77,6 +77,11 @@ const maxStarts = 3
 // current step to progress, which may be nil. The result contains everything that is wrong with the lock;
 // an error means that the judge could not do its work.
 func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Judged, error) {
+	judged, err := l.run(ctx, root, progress)
+	return judged.printable(), err
+}
+
+func (l Lock) run(ctx context.Context, root string, progress func(Finding)) (Judged, error) {
 	if progress == nil {
 		progress = func(Finding) {}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
@@ -78,9 +79,9 @@ func (r Report) String() string {
 		return "Not judged: " + r.Reason + ".\n"
 	case Broken:
 		if len(r.Trace) == 0 {
-			return r.Violation.String() + "\n"
+			return r.violation() + "\n"
 		}
-		text := drawing.Lanes(r.Trace) + "\n" + r.Violation.String() + "\n"
+		text := drawing.Lanes(r.Trace) + "\n" + r.violation() + "\n"
 		if r.Violation.Invariant == judge.NoOrphan && r.Trace[len(r.Trace)-1].Conflict.Kind == trace.OwnKey {
 			text += translate.Text(secondHalf) + "\n"
 		}
@@ -94,3 +95,6 @@ func (r Report) String() string {
 	}
 	return drawing.Lanes(r.Trace)
 }
+
+// violation describes the violation, which may quote an error or a panic of the lock.
+func (r Report) violation() string { return printable.Text(r.Violation.String(), 4000) }

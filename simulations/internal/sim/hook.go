@@ -169,6 +169,9 @@ func (r *roundTrip) execute(ctx context.Context) (executed bool, err error) {
 	event := trace.Event{Kind: trace.Sent, Command: r.traceCommand(), Node: r.server.name, Callers: &r.callers}
 	answered := rt.Observer.Sends(p, event)
 
+	if WaitsForData(r.cmd.Name()) {
+		r.token.Release() // a real clock cannot see that this goroutine is blocked
+	}
 	err = r.server.Carry(r.cmds, func() error {
 		return r.send(context.WithoutCancel(ctx), r.cmds) // a context does not end a command in flight
 	})

@@ -62,6 +62,11 @@ func (r *roundTrip) delayRequest(ctx context.Context) bool {
 	return true
 }
 
+// WaitsForData reports whether Redis may block the command of this name until another client writes, as it does BLPOP.
+func WaitsForData(command string) bool {
+	return slices.Contains(blocking, command) && !strings.HasPrefix(command, "wait")
+}
+
 func blocks(cmd redis.Cmder) bool { return slices.Contains(blocking, cmd.Name()) }
 
 // needsScriptText reports whether the server lacks the script of an EVALSHA. Then the EVAL after it is late.

@@ -1,0 +1,103 @@
+package external
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// A process serves many runs, because starting one takes much longer than a run. But a program may keep state from one
+// run to the next, such as an open circuit breaker, or a lock object with a destructor.
+
+// history is what a process has done in its current run, and what may remain of earlier ones.
+type history struct {
+	mu sync.Mutex
+
+	earlierCalls string // of this run, with their results
+	call         string // that has not returned; "": none
+	commands     int    // of that call
+	failures     int    // of those commands
+	holds        bool   // the lock
+
+	name, previousName string   // of the lock in this run, and in the one before
+	creationCommands   []string // the names of the commands of the first call "new"
+	disturbed          bool     // in any run: a command has failed, or the run has ended before the program
+}
+
+func (h *history) beginCall(call string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if name, isNew := strings.CutPrefix(call, "new "); isNew {
+		h.disturbed = h.disturbed || h.holds || h.call != ""
+		h.previousName, h.name, h.earlierCalls, h.holds = h.name, name, "", false
+	}
+	h.call, h.commands, h.failures = call, 0, 0
+}
+
+// endCall records a result. It returns everything in this run that has led to the call, and whether the program has sent a
+// command during it. situation is "" for a call that cannot be compared with those of other runs.
+func (h *history) endCall(result string, realTime bool) (situation string, sent bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	words := strings.Fields(h.call)
+	h.call = ""
+	outcome, _, _ := strings.Cut(result, " ")
+	switch words[0] {
+	case "try", "lock":
+		h.holds = h.holds || outcome == "true"
+	case "unlock":
+		h.holds = h.holds && strings.HasPrefix(outcome, "error")
+	default:
+		return "", false
+	}
+	call := strings.Join(words[:min(2, len(words))], " ") // without the time limit of a wait
+	if !realTime || h.earlierCalls == "" {                // in real time, later calls also depend on clocks and watchdogs
+		situation = h.earlierCalls + call
+	}
+	h.earlierCalls += fmt.Sprintln(call, h.commands, h.failures, outcome)
+	return situation, h.commands > 0
+}
+
+// admit counts a request, unless it is left over: the destructor of the previous lock sends it while "new" replaces that
+// lock. It is recognized by a command that the first "new" of the process has not sent.
+func (h *history) admit(r *request) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.commands++
+	if !strings.HasPrefix(h.call, "new ") {
+		return true
+	}
+	for _, command := range r.commands {
+		name := strings.ToLower(command[0])
+		switch {
+		case slices.Contains(h.creationCommands, name):
+		case h.previousName == "":
+			h.creationCommands = append(h.creationCommands, name)
+		case r.concerns(h.previousName):
+			h.disturbed = true
+			return false
+		}
+	}
+	return true
+}
+
+func (h *history) commandFailed() {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.failures++
+	h.disturbed = true
+}
+
+func (h *history) commandsOfCall() int {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.commands
+}
+
+// isClean reports whether all runs have ended in order: without a failed command, an unfinished call, or a lock that is held.
+func (h *history) isClean() bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return !h.disturbed && !h.holds && h.call == ""
+}
