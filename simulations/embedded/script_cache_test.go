@@ -207,7 +207,7 @@ func withServer(t *testing.T, test func(t *testing.T, server *Server, client red
 
 // runScript runs a script as a world does: with the cache.
 func runScript(server *Server, client redis.UniversalClient, script *redis.Script, keys []string, args ...any) (reply any, err error) {
-	err = server.Carry([]redis.Cmder{nil}, func() error {
+	err = server.Carry([]redis.Cmder{redis.NewCmd(context.Background(), "evalsha")}, func() error {
 		reply, err = script.Run(context.Background(), client, keys, args...).Result()
 		return err
 	})

@@ -76,7 +76,7 @@ func (w *watcher) check(now sight) (reason string) {
 		w.silent = 0
 	}
 	if now.call != w.last.call {
-		w.inCall = 0
+		w.silent, w.inCall = 0, 0
 	} else if !now.heldBack && now.progress > 1 {
 		w.inCall += watchInterval
 	}

@@ -116,7 +116,7 @@ func (s *session) leaveIfOnlySimulationFails(f Finding) {
 		s.failsInRealTime = whyUnusable(s.realTime, connect) != ""
 	})
 	if !s.failsInRealTime {
-		external.RefuseSimulation("something like a clock")
+		external.RefuseSimulation("an unknown feature, perhaps its own clock")
 	}
 }
 

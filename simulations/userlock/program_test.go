@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/redis/go-redis/v9"
@@ -21,7 +22,11 @@ import (
 func TestMain(m *testing.M) {
 	Main()
 	if behaviour := os.Getenv("PROGRAM_BEHAVIOUR"); behaviour != "" {
-		runProgram(behaviour)
+		if words, limited := strings.CutPrefix(behaviour, limitedPrefix); limited {
+			runLimitedProgram(words)
+		} else {
+			runProgram(behaviour)
+		}
 		return
 	}
 	_ = os.Unsetenv("REDIS_URL") // tests use only servers that they start
@@ -106,8 +111,9 @@ func TestProgramNeedsServer(t *testing.T) {
 	t.Setenv("REDIS_URL", "")
 	t.Setenv("PATH", t.TempDir())
 	for behaviour, reason := range map[string]string{
-		"renews":     "the program sends GET between two calls",
-		"subscribes": "the program sends SUBSCRIBE, which cannot be simulated",
+		"renews":      "the program sends GET between two calls",
+		"unsupported": "the program uses HPEXPIRE, which cannot be simulated",
+		"subscribes":  "the program sends SUBSCRIBE, which cannot be simulated",
 	} {
 		lock := programWith(t, behaviour)
 		judged, err := lock.Run(t.Context(), root, nil)
@@ -191,7 +197,6 @@ func TestProgramThatCannotBeJudged(t *testing.T) {
 		"hang":                `the program has not answered "try" for 10s; its last output: this is a log`,
 		"nonsense":            `the program answers "try" with "perhaps" instead of true or false`,
 		"unable":              "the program cannot create a lock: there is no driver",
-		"unsupported":         "HPEXPIRE",
 		"two results":         "the program returns a result without a call",
 		"waits in try":        `the program waits in "try", which must return false at once`,
 		"uses another server": "the program sent nothing to REDIS_URL: connection refused",

@@ -1,0 +1,167 @@
+package userlock
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/verdict"
+)
+
+// limitedPrefix marks the behaviours of limitedProgram.
+const limitedPrefix = "limited: "
+
+func concludeLock(t *testing.T, lock Lock) Conclusion {
+	t.Helper()
+	judged, err := lock.Run(t.Context(), root, nil)
+	require.NoError(t, err)
+	c := judged.Conclude(lock)
+	for _, f := range c.ServerRaces {
+		if f.Reason == realredis.ErrSlow.Error() {
+			t.Skip(f.Reason)
+		}
+	}
+	return c
+}
+
+func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	withFault := explorer.Bounds{Faults: 1, Expiries: noExpiry}
+	for _, test := range []struct {
+		state, bug string
+		bounds     explorer.Bounds
+	}{
+		{"breaker", "", withFault},
+		{"breaker", "plain delete", withFault},
+		{"plain delete after failures", "", withFault},
+		{"destructor", "", explorer.Bounds{}},
+		{"destructor", "plain delete", explorer.Bounds{}},
+		{"remembers the holder", "", explorer.Bounds{}},
+		{"wears out", "", explorer.Bounds{}},
+		{"wears out", "plain delete", explorer.Bounds{}},
+	} {
+		t.Run(test.state+"; "+test.bug, func(t *testing.T) {
+			conclude := func(words string) Conclusion {
+				lock := programWith(t, limitedPrefix+words)
+				lock.Bounds = test.bounds
+				return concludeLock(t, lock)
+			}
+			stateless, c := conclude(test.bug), conclude(test.state+"; "+test.bug)
+			require.Empty(t, c.Reason)
+			require.Equal(t, test.bug == "", c.Verdict == verdict.Holds)
+			require.Equal(t, stateless.Broken, c.Broken)
+			require.Equal(t, stateless.lastExploration().Schedules, c.lastExploration().Schedules)
+		})
+	}
+}
+
+// One race stands for all, because they take a while in real time.
+func TestProgramBeyondTheSimulation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	realredis.Start(t) // skips the test if it is not installed
+	for _, test := range []struct{ words, bug, race, because string }{
+		{"header", "plain delete", "misdelete", "the script header"},
+		{"absolute expiry", "plain delete", "misdelete", "its own clock"},
+		{"checks the drift", "plain delete", "misdelete", "its own clock"},
+		{"blpop", "ignores the lease", "holder-crash", ""},
+	} {
+		for words, want := range map[string]verdict.Verdict{test.words: verdict.Holds, test.words + "; " + test.bug: verdict.Broken} {
+			t.Run(words, func(t *testing.T) {
+				t.Parallel()
+				lock := programWith(t, limitedPrefix+words)
+				lock.Race = test.race
+				c := concludeLock(t, lock)
+				require.Equal(t, want, c.Last().Verdict, "%s\n%s", c.Reason, c.Last().Story)
+				require.True(t, c.Last().OnServer)
+				require.Contains(t, c.RealTime, test.because)
+			})
+		}
+	}
+}
+
+func TestProgramWithLeaseInValueIsNotJudged(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	c := concludeLock(t, programWith(t, limitedPrefix+"lease in the value"))
+	require.Equal(t, verdict.NotJudged, c.Verdict)
+	require.Contains(t, c.Reason, "its own clock")
+}
+
+func TestTryThatNeverReturns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	require.Contains(t, concludeLock(t, programWith(t, limitedPrefix+"never returns")).Reason, `has not returned from "try"`)
+	c := concludeLock(t, lockInGo(t, `for { l.c.Get(ctx, l.key); time.Sleep(time.Second) }`, "return nil"))
+	require.NotEqual(t, verdict.Holds, c.Verdict)
+	require.Contains(t, c.Crash+c.Reason+c.Last().Story, "TryLock")
+}
+
+// lockInGo returns a lock with these bodies of TryLock and Unlock.
+func lockInGo(t *testing.T, try, unlock string) Lock {
+	source := `package lock
+import ("context"; "crypto/rand"; "errors"; "log"; "strings"; "time"; "github.com/redis/go-redis/v9")
+var _, _, _ = log.Fatal, errors.New, strings.Repeat
+type Lock struct { c redis.UniversalClient; key, token string }
+func New(c redis.UniversalClient, name string) *Lock { return &Lock{c, "lock:{" + name + "}", rand.Text()} }
+func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) { ` + try + ` }
+func (l *Lock) Unlock(ctx context.Context) error { ` + unlock + ` }`
+	folder := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "lock.go"), []byte(source), 0o600))
+	return Lock{Folder: folder}
+}
+
+const setNX = "return l.c.SetNX(ctx, l.key, l.token, ttl).Result()"
+
+func TestMissingFeatureIsNotTheFaultOfALockInGo(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	release := `err := l.c.Eval(ctx, "cmsgpack.pack(1) ` + releaseScript + `", []string{l.key}, l.token).Err(); `
+	for _, reaction := range []string{"return err", "if err != nil { panic(err) }; return nil", "if err != nil { log.Fatal(err) }; return nil"} {
+		c := concludeLock(t, lockInGo(t, setNX, release+reaction))
+		require.Equal(t, verdict.NotJudged, c.Verdict, reaction)
+		require.Equal(t, "cmsgpack is unknown to the embedded Redis", c.Reason)
+	}
+	misspelled := strings.Replace(release, "cmsgpack", "msgpack", 1)
+	require.Equal(t, verdict.Broken, concludeLock(t, lockInGo(t, setNX, misspelled+"return err")).Verdict)
+}
+
+func TestTextOfALockIsPrintable(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	const text = `"\x1b[2J\aholds" + strings.Repeat(" noise\x1b[0m", 5000)`
+	for name, lock := range map[string]Lock{
+		"program":       programWith(t, limitedPrefix+"shouts"),
+		"error and key": lockInGo(t, "l.key += "+text+"; "+setNX, "return errors.New("+text+")"),
+		"panic":         lockInGo(t, "panic("+text+")", "return nil"),
+		"compiler":      lockInGo(t, "var n int = `\x1b[2J"+strings.Repeat("noise", 5000)+"`", "return nil"),
+	} {
+		c := concludeLock(t, lock)
+		encoded, err := json.Marshal(c)
+		require.NoError(t, err)
+		all := string(encoded)
+		for _, f := range c.Findings {
+			all += f.Story
+		}
+		require.Contains(t, all, `x1b[2J`, name)
+		for _, escape := range []string{"\x1b", "\a", `\u001b`, `\u0007`} {
+			require.False(t, strings.Contains(all, escape), "%s: %q", name, escape)
+		}
+		for line := range strings.SplitSeq(strings.NewReplacer(`"`, "\n", `\n`, "\n").Replace(all), "\n") {
+			require.Less(t, len(line), 2000, name)
+		}
+	}
+}
