@@ -133,11 +133,7 @@ func (p *Program) Restart() {
 
 // release ends the call that a run has left behind, and keeps the process for the next run.
 func (p *Program) release(number int, one *process) {
-	if one == nil || !one.finishCall() {
-		return
-	}
-	if !p.isolation.allows(&one.history) {
-		one.kill()
+	if one == nil || !one.finishRun() {
 		return
 	}
 	p.mu.Lock()

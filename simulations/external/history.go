@@ -22,14 +22,15 @@ type history struct {
 
 	name, previousName string   // of the lock in this run, and in the one before
 	creationCommands   []string // the names of the commands of the first call "new"
-	disturbed          bool     // in any run: a command has failed, or the run has ended before the program
+	unfinished         bool     // a run has ended in a call, or while the program held the lock
+	allFailures        int      // of commands, in all runs
 }
 
 func (h *history) beginCall(call string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if name, isNew := strings.CutPrefix(call, "new "); isNew {
-		h.disturbed = h.disturbed || h.holds || h.call != ""
+		h.unfinished = h.unfinished || h.holds || h.call != ""
 		h.previousName, h.name, h.earlierCalls, h.holds = h.name, name, "", false
 	}
 	h.call, h.commands, h.failures = call, 0, 0
@@ -75,7 +76,7 @@ func (h *history) admit(r *request) bool {
 		case h.previousName == "":
 			h.creationCommands = append(h.creationCommands, name)
 		case r.concerns(h.previousName):
-			h.disturbed = true
+			h.allFailures++
 			return false
 		}
 	}
@@ -86,7 +87,13 @@ func (h *history) commandFailed() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.failures++
-	h.disturbed = true
+	h.allFailures++
+}
+
+func (h *history) failuresInAllRuns() int {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.allFailures
 }
 
 func (h *history) commandsOfCall() int {
@@ -99,5 +106,5 @@ func (h *history) commandsOfCall() int {
 func (h *history) isClean() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return !h.disturbed && !h.holds && h.call == ""
+	return h.allFailures == 0 && !h.unfinished && !h.holds && h.call == ""
 }

@@ -1,12 +1,20 @@
 package external
 
-import "sync"
+import (
+	"context"
+	"sync"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/locks"
+)
 
 // reuse says which processes serve another run.
 type reuse int
 
 const (
-	reuseAll reuse = iota
+	reuseAll              reuse = iota
+	reuseAfterFewFailures       // fewer than may open a circuit breaker
 	reuseClean
 	reuseNone
 )
@@ -18,9 +26,11 @@ type isolation struct {
 	reuse   reuse
 	sends   map[string]bool // by the situation of history.endCall
 	differs bool
+
+	tooManyFailures int // a process has stopped sending after so many; 0: unknown
 }
 
-func (i *isolation) compare(situation string, sent bool) {
+func (i *isolation) compare(situation string, sent bool, failures int) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	if situation == "" || i.reuse == reuseNone {
@@ -30,6 +40,9 @@ func (i *isolation) compare(situation string, sent bool) {
 		i.sends = map[string]bool{}
 	}
 	if before, known := i.sends[situation]; known && before != sent {
+		if !i.differs && !sent && i.reuse == reuseAll {
+			i.tooManyFailures = failures
+		}
 		i.differs = true
 	}
 	i.sends[situation] = sent
@@ -39,7 +52,40 @@ func (i *isolation) compare(situation string, sent bool) {
 func (i *isolation) allows(h *history) bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	return i.reuse == reuseAll || i.reuse == reuseClean && h.isClean()
+	switch i.reuse {
+	case reuseAfterFewFailures:
+		return 2*h.failuresInAllRuns() < i.tooManyFailures // the other half is for the next run
+	case reuseClean:
+		return h.isClean()
+	}
+	return i.reuse == reuseAll
+}
+
+func (i *isolation) countsFailures() bool {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return i.reuse == reuseAfterFewFailures
+}
+
+// finishRun ends the call that a run has left behind, and reports whether the process can serve another run. If failures
+// shorten the life of a process, an empty server answers the commands of that call.
+func (p *process) finishRun() (usable bool) {
+	if p.inCall.Load() && !p.inRealTime.Load() && p.isolation.countsFailures() {
+		locks.WithRedis(func(connect func() redis.UniversalClient) {
+			server := connect()
+			usable = p.finishCall(func(r *request) reply { return execute(context.Background(), server, r) })
+		})
+	} else {
+		usable = p.finishCall(func(*request) reply {
+			p.history.commandFailed()
+			return runIsOver
+		})
+	}
+	if usable && !p.isolation.allows(&p.history) {
+		p.kill()
+		return false
+	}
+	return usable
 }
 
 // KeepsState reports whether a run has depended on an earlier one. Then the results since the last call say nothing about
@@ -50,15 +96,18 @@ func (p *Program) KeepsState() bool {
 	return p.isolation.differs
 }
 
-// Isolate ends the processes, and makes later runs slower and more independent: a process is replaced after each run that
-// has not ended in order. If KeepsState is true in spite of that, it is replaced after every run. Isolate returns false if
-// it has changed nothing.
+// Isolate ends the processes, and makes later runs slower and more independent. Each call goes one step further: a process
+// is replaced after some failed commands, then after each run that has not ended in order, and then after every run. The
+// last step needs KeepsState. Isolate returns false if it has changed nothing.
 func (p *Program) Isolate() bool {
 	i := &p.isolation
 	i.mu.Lock()
-	stricter := i.reuse == reuseAll || i.differs
+	stricter := i.reuse < reuseClean || i.differs
 	if stricter {
 		i.reuse, i.differs, i.sends = i.reuse+1, false, nil
+	}
+	if i.reuse == reuseAfterFewFailures && i.tooManyFailures == 0 {
+		i.reuse = reuseClean
 	}
 	i.mu.Unlock()
 	if stricter {

@@ -3,6 +3,7 @@ package external
 import (
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"os"
 	"os/exec"
@@ -112,7 +113,8 @@ func (p *process) begin(call string) {
 
 // end ends a call after its result.
 func (p *process) end(result string) {
-	p.isolation.compare(p.history.endCall(result, p.inRealTime.Load()))
+	situation, sent := p.history.endCall(result, p.inRealTime.Load())
+	p.isolation.compare(situation, sent, p.history.failuresInAllRuns())
 	p.inCall.Store(false)
 }
 
@@ -149,13 +151,13 @@ func (p *process) execute(r *request, run func() reply) {
 // runIsOver is the reply to commands of a call that the lab has abandoned.
 var runIsOver = reply{err: "ERR the run is over"}
 
-// maxRefused is how many commands of an abandoned call fail. Then the program probably tries again for ever.
-const maxRefused = 20
+// maxAfterRun is how many commands an abandoned call may send. Then the program probably tries again for ever.
+const maxAfterRun = 20
 
 // finishCall ends a call that the lab has abandoned, because its run is over: until the program returns, its commands
-// fail. It returns false if no other run can use the process: that does not help, or the client may still resend a
-// command of this run.
-func (p *process) finishCall() bool {
+// get the replies of answer. It returns false if no other run can use the process: that does not help, or the client may
+// still resend a command of this run.
+func (p *process) finishCall(answer func(*request) reply) bool {
 	p.inRun.Store(false)
 	p.inRealTime.Store(false)
 	if p.stopServing != nil {
@@ -167,19 +169,23 @@ func (p *process) finishCall() bool {
 		return false
 	}
 	p.mu.Lock()
-	for r := range p.pending {
-		r.answer <- runIsOver
-	}
+	pending := slices.Collect(maps.Keys(p.pending))
 	clear(p.pending)
 	p.mu.Unlock()
-	for refused := 0; p.inCall.Load(); refused++ {
-		if refused > maxRefused {
+	for _, r := range pending {
+		select {
+		case r.answer <- answer(r):
+		default: // in real time, the command has just got its reply
+		}
+	}
+	for sent := 0; p.inCall.Load(); sent++ {
+		if sent > maxAfterRun {
 			p.kill()
 			return false
 		}
 		select {
 		case r := <-p.requests:
-			r.answer <- runIsOver
+			r.answer <- answer(r)
 		case <-p.results:
 			p.inCall.Store(false)
 		case <-p.failed:
