@@ -60,6 +60,9 @@ func verdictLine(c userlock.Conclusion) string {
 	if drawing.Width(line) <= markdown.Width && !strings.Contains(line, "\n") {
 		return line
 	}
+	if before, command, found := strings.Cut(reason, "`"); found && strings.Count(command, "`") == 1 && strings.HasSuffix(command, "`") {
+		return markdown.Wrap(capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n\n" + notJudged // on one line, to be copied
+	}
 	return markdown.Wrap(capitalize(reason)+stop) + "\n" + notJudged
 }
 

@@ -92,8 +92,9 @@ func (s *session) serverSteps() (steps []step) {
 	if err != nil || server == nil || preflight.Check(s.t, s.subject).Admission != nil { // that needs copies of the data
 		return nil
 	}
+	unfit := s.whyNotInRealTime()
 	for _, race := range races.All() {
-		switch unfit := s.whyNotInRealTime(); {
+		switch {
 		case server.CanPlay(race.Scenario, s.subject) != nil || race.OneProcess:
 		case unfit != "":
 			steps = append(steps, notJudged(race, unfit))

@@ -27,6 +27,7 @@ func IsChild() bool { return os.Getenv(requestVariable) != "" }
 // request is what the parent process asks of the child.
 type request struct {
 	Lock
+	Command   string // that starts the lock of a program
 	Language  string // of the parent's output
 	Results   string // the file for the results
 	Remaining int    // judge only the last steps, this number of them; 0: all
@@ -132,10 +133,11 @@ func (s *session) run() {
 		return
 	}
 	if s.Program != "" {
-		s.program = external.New(s.Program, s.Dir)
+		s.program = external.New(s.Command, s.Dir)
 		s.subject, s.realTime = s.program.Subject(), s.program.RealTime()
 	}
 	s.subject.Name = s.name()
+	s.observeLacks()
 	switch {
 	case s.Play != "":
 		os.Exit(gameExit + int(s.playGame()))
@@ -172,7 +174,7 @@ func (s *session) judge(steps []step, stopAtFirstBreak bool) {
 	for i, step := range steps {
 		s.results.Remaining = len(steps) - i
 		s.report(step.Finding)
-		found := step.run(step.Finding)
+		found := s.take(step)
 		s.report(found)
 		if found.Verdict != verdict.Holds && stopAtFirstBreak {
 			break
@@ -180,6 +182,14 @@ func (s *session) judge(steps []step, stopAtFirstBreak bool) {
 	}
 	s.results.Remaining = 0
 	s.write()
+}
+
+// take returns the result of a step.
+func (s *session) take(step step) Finding {
+	if step.Bounds != nil { // the step may consist of several explorations: see exploreWithin
+		return step.run(step.Finding)
+	}
+	return s.independently(func() Finding { return step.run(step.Finding) })
 }
 
 // report adds a finding, or replaces the last one if that has no verdict yet.

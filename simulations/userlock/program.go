@@ -83,7 +83,7 @@ func refused(err error) (Judged, error) {
 // command prepares a child process for the request.
 func (p *program) command(ctx context.Context, r request) (*exec.Cmd, error) {
 	r.Files = nil // they are built in
-	r.Program = cmp.Or(p.adapter, r.Program)
+	r.Command = cmp.Or(p.adapter, r.Program)
 	r.Language = translate.Language()
 	r.Dir = cmp.Or(r.Dir, p.lock.Root)
 	text, err := json.Marshal(r)
@@ -152,9 +152,7 @@ func follow(file string, progress func(Finding), stop <-chan struct{}) {
 		case <-time.After(time.Second / 4):
 		}
 		if r, err := readResults(file); err == nil && len(r.Findings) > 0 {
-			current := r.Findings[len(r.Findings)-1]
-			current.render()
-			progress(current)
+			progress(Judged{Findings: r.Findings[len(r.Findings)-1:]}.printable().Last())
 		}
 	}
 }
@@ -169,9 +167,6 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 	}
 	j = r.Judged
 	j.Printed = p.lock.RealPaths(output)
-	for i := range j.Findings {
-		j.Findings[i].render()
-	}
 	switch {
 	case r.Remaining == 0:
 	case end.ExitCode() < 0: // killed, though not by the judge
@@ -183,6 +178,9 @@ func (p *program) judged(file, output string, end *os.ProcessState) (j Judged, r
 	}
 	p.named.addNextSteps(&j, p.lock)
 	j.Printed = ofLastRun(j.Printed)
+	if feature, err := os.ReadFile(lacksFile(file)); err == nil {
+		j.excuse(string(feature))
+	}
 	return j, r.Remaining, nil
 }
 

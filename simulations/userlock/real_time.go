@@ -87,7 +87,7 @@ func (s *session) whyNotInRealTime() string {
 		return fmt.Sprintf("a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most "+
 			"(for the watchdog of Redisson, with Config.setLockWatchdogTimeout)", trace.Seconds(lease), longest)
 	case s.Program != "":
-		return s.unusable
+		return s.whyUnfit()
 	}
 	return ""
 }

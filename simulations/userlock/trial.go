@@ -18,6 +18,12 @@ import (
 // nameOfSample is the name of the lock in a trial.
 const nameOfSample = "order"
 
+// The ways in which a lock does not work at all.
+const (
+	cannotAcquire  = "no process can acquire the lock, although it is free"
+	doesNotRelease = "Unlock does not release the lock"
+)
+
 // trial is one use of the lock on an empty server, without any fault.
 type trial struct {
 	method string        // "TryLock" or "Lock"
@@ -32,7 +38,7 @@ type trial struct {
 // runTrial returns the trial with its results. A lock in Go runs in the simulation, and a program in real time.
 func (s *session) runTrial(t trial) trial {
 	if s.Program != "" {
-		locks.WithRedis(func(connect func() redis.UniversalClient) {
+		s.withRedis(func(connect func() redis.UniversalClient) {
 			t.run(s.realTime, connect, s.program.AwaitCommandBetweenCalls)
 		})
 		return t
@@ -54,7 +60,7 @@ func (s *session) runTrial(t trial) trial {
 // run lets one process acquire and release the lock, and then another one.
 func (t *trial) run(subject locks.Subject, connect func() redis.UniversalClient, awaitCommand func(time.Duration) string) {
 	ctx, observer := context.Background(), connect()
-	first, acquired := t.acquire(subject, 0, connect(), "no process can acquire the lock, although it is free")
+	first, acquired := t.acquire(subject, 0, connect(), cannotAcquire)
 	if t.held = leasesOf(ctx, observer); !acquired {
 		return
 	}
@@ -63,7 +69,7 @@ func (t *trial) run(subject locks.Subject, connect func() redis.UniversalClient,
 	}
 	_ = first.Unlock(ctx)
 	t.free = leasesOf(ctx, observer)
-	if second, acquired := t.acquire(subject, 1, connect(), "Unlock does not release the lock"); acquired {
+	if second, acquired := t.acquire(subject, 1, connect(), doesNotRelease); acquired {
 		_ = second.Unlock(ctx)
 	}
 }
