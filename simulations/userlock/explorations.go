@@ -13,7 +13,7 @@ import (
 
 // DefaultCommands is a limit for Bounds.MaxCommands that most locks do not reach. A core sends so many in 10 to 20
 // seconds.
-const DefaultCommands = 120_000
+const DefaultCommands = 100_000
 
 // DefaultBounds returns the bounds of a judge who is given none.
 func DefaultBounds() explorer.Bounds {
