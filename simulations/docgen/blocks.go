@@ -34,7 +34,6 @@ func (g *Generator) blocks() map[string]Block {
 		// Source code.
 		"code":          {Args: 1, More: true, Write: g.code},
 		"diff":          {Args: 3, More: true, Write: g.diff},
-		"file":          {Args: 1, Write: g.file},
 		"function":      {Args: 2, Write: g.function},
 		"sql":           {Args: 1, More: true, Write: g.sql},
 		"package-graph": {Write: g.packageGraph},

@@ -18,7 +18,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"README.md":                           "side-by-side stage-comparison stage-verdicts shop-table",
 		"simulations/docs/reading-a-run.md":   "timeline",
 		"simulations/docs/exercises.md":       "exercise",
-		"simulations/docs/judge-your-lock.md": "judge file file",
+		"simulations/docs/judge-your-lock.md": "judge",
 		"simulations/docs/articles.md":        "article-verdicts",
 		"simulations/docs/explorer.md":        "exploration-table exploration",
 		"simulations/docs/races.md":           "races promises",

@@ -5,7 +5,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -40,12 +39,6 @@ func (g *Generator) diff(args []string) (string, error) {
 		return "", fmt.Errorf("%s is the same in %s and %s", args[2], args[0], args[1])
 	}
 	return markdown.Diff(diff), nil
-}
-
-// file shows all of a Go file.
-func (g *Generator) file(args []string) (string, error) {
-	text, err := os.ReadFile(filepath.Join(g.Root, filepath.FromSlash(args[0])))
-	return markdown.Fence("go", string(text)), err
 }
 
 // testedSQL is the module whose tests run its statements on PostgreSQL.

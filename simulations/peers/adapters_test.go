@@ -9,7 +9,7 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// The adapters of simulations/docs/judge-your-lock.md work with make judge. The verdicts on redislock equal those in
+// The adapters that judge-your-lock.md links to work with make judge. The verdicts on redislock equal those in
 // the page about other libraries.
 func TestAdapters(t *testing.T) {
 	documented := documentedVerdicts(t, "go")
