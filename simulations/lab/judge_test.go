@@ -74,7 +74,7 @@ func TestVerdictLine(t *testing.T) {
 	for want, c := range map[string]userlock.Conclusion{
 		"holds":                    {Verdict: verdict.Holds},
 		"BROKEN: owner-only, told": {Verdict: verdict.Broken, Broken: []judge.Invariant{judge.OwnerOnly, judge.Told}},
-		"Run\n  make judge PROGRAM=" + strings.Repeat("x", 70) + "\n\nnot judged": {Verdict: verdict.NotJudged, Reason: "run `make judge PROGRAM=" + strings.Repeat("x", 70) + "`"},
+		"Run\n\n  make judge PROGRAM=" + strings.Repeat("x", 70) + "\n\nnot judged": {Verdict: verdict.NotJudged, Reason: "run `make judge PROGRAM=" + strings.Repeat("x", 70) + "`"},
 		"not judged: it waits":                  {Verdict: verdict.NotJudged, Reason: "it waits"},
 		"The lock has two lines.\n\nnot judged": {Verdict: verdict.NotJudged, Reason: "the lock has\ntwo lines"},
 	} {
