@@ -17,7 +17,7 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 	for _, a := range actors {
 		holders = append(holders, &a.holder)
 	}
-	for i := 0; i < 5 && w.judge.Owner() == nil && slices.ContainsFunc(actors, (*Actor).isSlow); i++ {
+	for i := 0; i < 5 && !slices.Contains(holders, w.judge.Owner()) && w.mayChangeOwner(actors); i++ {
 		w.Advance(time.Second)
 	}
 	if owner := w.judge.MustOwn(holders...); owner != nil {
@@ -28,6 +28,14 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 		w.abandon("a process does not hold the lock when the race needs that")
 	}
 	panic(endOfScenario{})
+}
+
+// mayChangeOwner reports whether a slow call may still release the lock, or acquire it for one of these processes.
+func (w *World) mayChangeOwner(actors []*Actor) bool {
+	if owner := w.judge.Owner(); owner != nil {
+		return slices.ContainsFunc(w.actors, func(a *Actor) bool { return &a.holder == owner && a.isSlow() })
+	}
+	return slices.ContainsFunc(actors, (*Actor).isSlow)
 }
 
 // isSlow reports whether a call that does not wait for the lock has not returned: the lock sleeps, or the machine is busy.

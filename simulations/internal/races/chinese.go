@@ -16,6 +16,7 @@ var _ = translate.Add(translate.Table{
 	afterUnlock.What:   "解锁之后继续观察 key",
 
 	"the lease does not depend on the TTL":                             "租约与传入的 TTL 无关",
+	"a call does not return, although the lock is free":                "锁是空闲的，调用却一直没有返回",
 	"the lock has no watchdog":                                         "这把锁没有看门狗",
 	"the lock refuses a second use with an error":                      "再次使用同一个锁对象时，锁返回错误",
 	"the lock refuses a TTL below one second with an error":            "TTL 不到一秒时，锁返回错误",

@@ -23,7 +23,8 @@ var oneProcess = Race{
 		a.Stop()
 		r.LetLeaseEnd()
 		b.TryLock(ttl) // the process may refuse this by itself, because A has not unlocked
+		r.finish(b)
 		a.Resume()
-		a.Unlock()
+		r.unlock(a)
 	},
 }

@@ -23,7 +23,7 @@ func LongWork(realTime bool) int {
 }
 
 // attempt tries to acquire the free lock, with the method after which the lock renews its lease. It returns false if the
-// lock reports an error. A refusal breaks the promise sound.
+// lock reports an error. After a refusal, or if the call does not return, it ends the race.
 func (r run) attempt(a *world.Actor, lease time.Duration) (acquired bool) {
 	if r.finish(a); a.Inside() { // an earlier attempt was slow
 		return true
@@ -34,12 +34,22 @@ func (r run) attempt(a *world.Actor, lease time.Duration) (acquired bool) {
 	} else {
 		a.TryLock(lease)
 	}
-	r.finish(a)
-	since := r.Trace()[min(before, len(r.Trace())):]
-	if acquired = since.Has(trace.Entered); !acquired && !since.Has(trace.Failed) && !a.InCall() && r.Owner() == "" {
-		r.Unsound("a process is refused without an error, although the lock is free")
+	for range 6 { // three leases
+		r.finish(a)
 	}
-	return acquired
+	switch since := r.Trace()[min(before, len(r.Trace())):]; {
+	case since.Has(trace.Entered):
+		return true
+	case since.Has(trace.Failed):
+		return false
+	case r.Owner() != "": // MustOwn finds out whose fault that is
+	case !a.InCall():
+		r.Unsound("a process is refused without an error, although the lock is free")
+	case !r.RealTime: // there, the machine may be busy
+		r.Unsound("a call does not return, although the lock is free")
+	}
+	r.MustOwn(a)
+	return a.Inside()
 }
 
 // acquire is attempt, but ends the race unless the process owns the lock then.
@@ -54,7 +64,7 @@ func (r run) unlock(a *world.Actor) {
 	r.finish(a)
 }
 
-// finish lets some time pass if a call has not returned: a lock may sleep, and a program may be slow.
+// finish lets up to half a lease pass if a call has not returned: a lock may sleep, and a program may be slow.
 func (r run) finish(a *world.Actor) {
 	for i := 0; i < 50 && a.InCall(); i++ {
 		r.Advance(ttl / 100)
