@@ -16,6 +16,7 @@ import (
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
 )
 
 // requestVariable is the environment variable with the request, as JSON.
@@ -186,6 +187,7 @@ func (s *session) judge(steps []step, stopAtFirstBreak bool) {
 
 // take returns the result of a step.
 func (s *session) take(step step) Finding {
+	step.Lease = s.subject.LeaseOf(world.TTL)
 	if step.Bounds != nil { // the step may consist of several explorations: see exploreWithin
 		return step.run(step.Finding)
 	}

@@ -45,6 +45,9 @@ var _ = translate.Add(translate.Table{
 
 	"The client gives up a command after %s. With a longer read timeout, or none, calls can take longer.": "客户端的读超时是 $1。超时更长或者不设超时，调用可能更久。",
 	"All clocks run at the same speed, and Redis does not lose the key.":                                  "没有时钟漂移，Redis 不会丢失 key。",
+	"Callers use Lock for long work, because TryLock starts no watchdog.":                                 "耗时长的业务用 Lock 加锁，因为 TryLock 不启动看门狗。",
+	"Callers repeat an Unlock that fails. Otherwise, the watchdog may keep the lock for ever.":            "Unlock 失败时，调用方会重试。否则看门狗可能一直续期。",
+	"The context passed to TryLock lasts until Unlock, because the watchdog ends with it.":                "传给 TryLock 的 context 在 Unlock 之前不会结束，因为看门狗会随它一起停止。",
 	"Callers pass valid arguments, for example no nil client.":                                            "调用方传入的参数合法，例如 client 不是 nil。",
 
 	"The lease is always %s, whatever the TTL.":             "无论传入多大的 TTL，租约总是 $1。",

@@ -43,6 +43,10 @@ var classes = []struct {
 	{"plain delete", "misdelete", judge.OwnerOnly, TwoHolders, "2", false},
 	{"token of the process", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
 	{"token of the process; one client", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
+	{"token of the process; sleeps", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
+	{"token of the process; watchdog", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
+	{"hangs in a second use", "second-use", judge.Sound, Failure, "", false},
+	{"hangs with a short TTL", "short-ttl", judge.Sound, Failure, "", false},
 	{"truncates", "short-ttl", judge.NoOrphan, Blocked, "1", true},
 	{"watchdog; gives up", "long-work", judge.Exclusion, TwoHolders, "5", false},
 	{"watchdog; too rarely", "long-work", judge.Exclusion, TwoHolders, "5", true},
@@ -100,6 +104,8 @@ func TestCorrectTwins(t *testing.T) {
 		"":                     "Longer work needs a lock that renews",
 		"one client":           "Longer work needs a lock that renews",
 		"watchdog":             "The watchdog, during work of up to 100 leases.",
+		"sleeps":               "Longer work needs a lock that renews",
+		"watchdog; sleeps":     "The watchdog, during work of up to 100 leases.",
 		"watchdog; one client": "is not told of its loss",
 		"whole seconds only":   "Not run (short-ttl): the lock refuses a TTL below one second with an error.",
 		"single use":           "Not run (second-use): the lock refuses a second use with an error.",
@@ -125,6 +131,39 @@ func TestCorrectTwinsThatWait(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAssumptionsAboutTheWatchdog(t *testing.T) {
+	const repeat, useLock, keepContext = "repeat an Unlock", "use Lock for long work", "context passed to TryLock"
+	for lock, assumed := range map[string][]string{
+		"":                             nil,
+		"watchdog":                     {repeat},
+		"watchdog; keeps the context":  {repeat, keepContext},
+		"waits; watchdog after a wait": {repeat, useLock},
+	} {
+		c := concludeWithoutRules(sessionFor(t, lock))
+		for _, words := range []string{repeat, useLock, keepContext} {
+			require.Equal(t, slices.Contains(assumed, words), strings.Contains(strings.Join(c.Assumptions, " "), words), "%s: %s", lock, words)
+		}
+		requireTranslated(t, c)
+	}
+}
+
+func TestWorkThatEndsWithALossIsNotLongWork(t *testing.T) {
+	c := concludeWithoutRules(sessionFor(t, "watchdog; tells"))
+	found, kept := c.longWork()
+	require.Equal(t, verdict.Holds, found.Verdict, found.Run)
+	require.False(t, kept)
+	require.NotContains(t, strings.Join(c.Tested, " "), "The watchdog")
+	require.Equal(t, forShortWork, c.uses()[0])
+}
+
+func TestViolationThatCanBeReplayedIsPreferred(t *testing.T) {
+	panics := Finding{Verdict: verdict.Broken, Invariant: judge.Sound}
+	explored, raced := panics, panics
+	explored.Bounds, raced.Race = &explorer.Bounds{}, "misdelete"
+	c := Judged{Findings: []Finding{raced, explored}}.Conclude(Lock{})
+	require.Equal(t, "misdelete", c.Violations[0].Replay())
 }
 
 func TestPromisesLimitTheVerdict(t *testing.T) {

@@ -88,7 +88,7 @@ func (c Conclusion) lastExploration() (last Finding) {
 }
 
 // worstViolations returns a violation for each broken promise, the worst first. Of two that are equally bad, it prefers
-// that of an exploration, which is the simplest run.
+// one that can be replayed, and then that of an exploration, which is the simplest run.
 func (c Conclusion) worstViolations() (worst []Finding) {
 	all := slices.Concat(c.Explorations, c.Races, c.ServerRaces)
 	if c.Crash != "" {
@@ -100,7 +100,7 @@ func (c Conclusion) worstViolations() (worst []Finding) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(f Finding) bool { return !c.isViolation(f) })
-	slices.SortStableFunc(all, compareSeverity)
+	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(compareSeverity(a, b), compareReplay(a, b)) })
 	for _, f := range all {
 		if !slices.ContainsFunc(worst, func(other Finding) bool { return other.Invariant == f.Invariant }) {
 			worst = append(worst, f)
@@ -108,6 +108,9 @@ func (c Conclusion) worstViolations() (worst []Finding) {
 	}
 	return worst
 }
+
+// compareReplay puts a finding that can be replayed first.
+func compareReplay(a, b Finding) int { return min(len(b.Replay()), 1) - min(len(a.Replay()), 1) }
 
 // Counts reports whether the result of a race can change the verdict. If not, the race breaks a promise that the
 // lock does not make.

@@ -43,7 +43,7 @@ func (f Finding) Consequence() Consequence {
 		}
 		return Delay
 	case judge.NoOrphan:
-		expires := last.Owner == "" || last.Ends > 0 && last.Ends-last.At <= world.TTL+time.Second
+		expires := last.Owner == "" || last.Ends > 0 && last.Ends-last.At <= max(f.Lease, world.TTL)+time.Second
 		if kind := last.Conflict.Kind; expires && (kind == trace.OwnKey || kind == trace.NotReleased) {
 			return Delay
 		} else if kind == trace.SendsAfterEnd {
@@ -76,7 +76,7 @@ func compareSeverity(a, b Finding) int {
 // it. The races in which the lock breaks in the same way show which stage it lacks.
 func (c Conclusion) Solution(violation Finding) (solution string) {
 	event := violation.conflict()
-	if c.Renews != nil && violation.byWatchdog() {
+	if race, _ := races.Find(violation.Race); c.Renews != nil && violation.byWatchdog() && !race.OneProcess {
 		return "5"
 	}
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {

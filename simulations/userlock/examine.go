@@ -69,6 +69,10 @@ func (s *session) findWatchdog() {
 			s.RealTime = cmp.Or(s.RealTime, renewal)
 		}
 	}
+	if s.Program == "" && slices.Contains(s.traits.Renews, "TryLock") {
+		watch.method, watch.brief = "TryLock", true
+		s.results.BoundToContext = s.runTrial(watch).renewal == ""
+	}
 	if s.Program != "" && s.traits.Renews == nil && s.subject.LeaseOf(leaseOfTest) > longestWatch {
 		s.results.Unseen = fmt.Sprintf("A watchdog that first renews the lease after more than %s.", longestWatch)
 	}

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
 )
 
 // DefaultCommands is a limit for Bounds.MaxCommands that most locks do not reach. A core sends so many in 10 to 20
@@ -103,6 +104,7 @@ func (s *session) exploreWithin(timeLimit time.Duration, bounds explorer.Bounds)
 
 func (s *session) exploreOnce(timeLimit time.Duration, bounds explorer.Bounds) Finding {
 	f, start := explorationOf(bounds), time.Now()
+	f.Lease = s.subject.LeaseOf(world.TTL)
 	s.report(f)
 	return f.with(explorer.ExploreWhile(s.t, s.subject, bounds, func(soFar verdict.Report) bool {
 		f.Schedules = soFar.Schedules

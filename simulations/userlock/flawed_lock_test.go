@@ -27,6 +27,7 @@ type flawedLock struct {
 	mu    sync.Mutex
 	token string
 	stop  func() // nil: it does not hold the lock
+	held  context.Context
 	uses  int
 }
 
@@ -58,6 +59,8 @@ func (p *flawedProcess) newLock(client redis.UniversalClient, name string) locks
 	switch {
 	case p.has("waits"):
 		return flawedWaiter{l}
+	case p.has("tells"):
+		return flawedNotifier{l}
 	case p.has("other methods"):
 		return withOtherMethods{l}
 	}
@@ -74,7 +77,11 @@ func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool
 		return false, errors.New("the TTL is too short")
 	case l.has("single use") && l.used():
 		return false, errors.New("the lock was used before")
+	case l.has("hangs in a second use") && l.used(), l.has("hangs with a short TTL") && ttl < time.Second:
+		<-ctx.Done()
+		return false, ctx.Err()
 	}
+	l.dawdle()
 	for word, leaseOf := range ownLeases {
 		if l.has(word) {
 			ttl = leaseOf(ttl)
@@ -87,13 +94,26 @@ func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool
 	if acquired, err := l.set(ctx, token, ttl); !acquired {
 		return false, err
 	}
-	held, stop := context.WithCancel(context.Background())
+	if !l.has("keeps the context") {
+		ctx = context.Background()
+	}
+	held, stop := context.WithCancel(ctx)
+	if l.has("tells") {
+		time.AfterFunc(3*ttl, stop)
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.held = held
 	if l.token, l.stop, l.uses = token, stop, l.uses+1; renews && !(l.has("renews only once") && l.uses > 1) {
 		go l.watch(held, token, ttl)
 	}
 	return true, nil
+}
+
+func (l *flawedLock) dawdle() {
+	if l.has("sleeps") {
+		time.Sleep(20 * time.Millisecond)
+	}
 }
 
 func (l *flawedLock) used() bool {
@@ -175,6 +195,7 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 		return errors.New("not held")
 	}
 	stop()
+	l.dawdle()
 	if l.has("looks, then deletes") && l.client.Get(ctx, l.key).Val() != token {
 		return errors.New("not held")
 	}
@@ -205,6 +226,15 @@ func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
 			return ctx.Err()
 		}
 	}
+}
+
+// flawedNotifier gives up its lock after three leases, and says so. It reports no other loss.
+type flawedNotifier struct{ *flawedLock }
+
+func (l flawedNotifier) Context() context.Context {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.held
 }
 
 type withOtherMethods struct{ *flawedLock }

@@ -54,10 +54,10 @@ func (c Conclusion) uses() []string {
 		f, played := c.race(race)
 		return played && f.Verdict == verdict.Holds
 	}
-	switch {
+	switch _, keepsLease := c.longWork(); {
 	case c.selected:
 		return nil
-	case c.Renews == nil || !holds("long-work"):
+	case !keepsLease:
 		return []string{forShortWork, fmt.Sprintf(needsRenewal, commands.Make("lesson", "5"))}
 	case !holds("partition"):
 		return []string{forLongWork, fmt.Sprintf(notTold, commands.Make("lesson", "5"))}

@@ -69,6 +69,14 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 	}
 }
 
+// A lost reply delays a lock that polls by one lease, however long that is.
+func TestDelayIsMeasuredInLeases(t *testing.T) {
+	for _, lease := range []string{"3s", "margin", "twice"} {
+		c := concludeWithoutRules(sessionFor(t, lease+"; waits"))
+		require.Equal(t, Delay, c.Violations[0].Consequence(), "%s\n%s", lease, c.Violations[0].Run)
+	}
+}
+
 func TestWrongLeaseRemainsABug(t *testing.T) {
 	for lease, promise := range map[string]judge.Invariant{
 		"times 1000": judge.NoOrphan, "times 60": judge.NoOrphan, "constant times 1000": judge.NoOrphan,

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/shopcheck"
@@ -30,6 +31,9 @@ type Judged struct {
 	Reason   string            // why the lock cannot be judged
 	Advice   string            // the likely mistake in an exercise
 	Printed  string            // by the lock; of an exercise, only in the last run
+
+	// BoundToContext: the watchdog ends with the context that was passed to TryLock.
+	BoundToContext bool
 
 	// OnlyCrashes: only the first half of the promise no-orphan counts.
 	OnlyCrashes bool
@@ -84,6 +88,7 @@ type Finding struct {
 	RuleName   string           // of a single rule of the contract
 	Convention bool             // the rule is a convention of this project's locks, and not a general one
 
+	Lease     time.Duration     // that the lock sets for world.TTL; 0: that TTL
 	Rules     int               // checked
 	Schedules int               // executed
 	Commands  int               // sent in the run

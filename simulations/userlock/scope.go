@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -27,11 +28,20 @@ func (c Conclusion) tested() (sentences []string) {
 	if last := c.lastExploration(); last.Verdict == verdict.Holds {
 		sentences = append(sentences, "E"+strings.TrimPrefix(last.Bounds.String(), "e")+".")
 	}
-	if f, found := c.race("long-work"); found && f.Verdict == verdict.Holds && c.Renews != nil {
+	if f, kept := c.longWork(); kept {
 		sentences = append(sentences, fmt.Sprintf("The watchdog, during work of up to %d leases.", races.LongWork(f.OnServer)))
 	}
 	return sentences
 }
+
+// longWork returns the result of long-work, and whether a watchdog has kept the lock to the end of the work. The race also
+// holds if the lock gives up earlier, and tells its holder.
+func (c Conclusion) longWork() (result Finding, kept bool) {
+	f, _ := c.race("long-work")
+	return f, c.Renews != nil && f.Verdict == verdict.Holds && !f.hasEvent(trace.Told)
+}
+
+func (f Finding) hasEvent(kind trace.Kind) bool { return f.Run != nil && f.Run.Trace.Has(kind) }
 
 // race returns the first result of a race that has one.
 func (c Conclusion) race(name string) (result Finding, found bool) {
@@ -111,6 +121,15 @@ func (c Conclusion) assumptions() []string {
 	}
 	if c.Lease != "" {
 		sentences = append(sentences, c.Lease, "Callers know this lease. The times of the races are stretched with it.")
+	}
+	if slices.Equal(c.Renews, []string{"Lock"}) {
+		sentences = append(sentences, "Callers use Lock for long work, because TryLock starts no watchdog.")
+	}
+	if c.Renews != nil {
+		sentences = append(sentences, "Callers repeat an Unlock that fails. Otherwise, the watchdog may keep the lock for ever.")
+	}
+	if c.BoundToContext {
+		sentences = append(sentences, "The context passed to TryLock lasts until Unlock, because the watchdog ends with it.")
 	}
 	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.panicked() && f.hasInvalidArguments() }) {
 		sentences = append(sentences, "Callers pass valid arguments, for example no nil client.")

@@ -29,6 +29,7 @@ type trial struct {
 	method string        // "TryLock" or "Lock"
 	ttl    time.Duration // that the call asks for
 	work   time.Duration // how long the holder waits for a renewal
+	brief  bool          // the context of TryLock ends when the call returns
 
 	held, free leases // before and after Unlock
 	renewal    string // why the lock seems to have a watchdog; "": it sent nothing while it was held
@@ -87,7 +88,13 @@ func (t *trial) acquire(subject locks.Subject, process int, client redis.Univers
 		err = lock.(locks.Waiter).Lock(ctx, t.ttl)
 		acquired = err == nil
 	} else {
-		acquired, err = lock.TryLock(context.Background(), t.ttl)
+		ctx := context.Background()
+		if t.brief {
+			var cancel context.CancelFunc
+			ctx, cancel = context.WithCancel(ctx)
+			defer cancel()
+		}
+		acquired, err = lock.TryLock(ctx, t.ttl)
 	}
 	if !acquired {
 		if t.problem = problem; err != nil {
