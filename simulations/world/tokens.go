@@ -112,15 +112,26 @@ func (w *World) timeOf(value string) (at time.Duration, ok bool) {
 	return 0, false
 }
 
+// fewTokens is how many tokens are replaced faster one by one than by a strings.Replacer. A lock that polls with a new
+// token for each attempt can have a thousand.
+const fewTokens = 32
+
 // maskTokens returns a function that replaces the tokens in a text by their owners and numbers, so that the
 // states of two runs can be compared.
 func (w *World) maskTokens() func(text string) string {
 	longestFirst := func(a, b string) int { return cmp.Or(cmp.Compare(len(b), len(a)), cmp.Compare(a, b)) }
 	values := slices.SortedFunc(maps.Keys(w.tokens), longestFirst) // a token may be part of another
+	var pairs []string
+	for _, value := range values {
+		token := w.tokens[value]
+		pairs = append(pairs, value, token.owner.Name+"#"+strconv.Itoa(token.nth)+token.time)
+	}
+	if len(values) > fewTokens {
+		return strings.NewReplacer(pairs...).Replace
+	}
 	return func(text string) string {
-		for _, value := range values {
-			token := w.tokens[value]
-			text = strings.ReplaceAll(text, value, fmt.Sprintf("%s#%d%s", token.owner.Name, token.nth, token.time))
+		for pair := range slices.Chunk(pairs, 2) {
+			text = strings.ReplaceAll(text, pair[0], pair[1])
 		}
 		return text
 	}
