@@ -4,6 +4,8 @@ import "redislocklab/simulations/translate"
 
 // The description of bounds.
 var _ = translate.Add(translate.Table{
+	pollsTooOften: "等待者轮询太频繁，无法穷举所有执行顺序；请加长两次尝试之间的间隔",
+
 	"every interleaving of %s, %s, %s": "$1的所有执行顺序，$2，$3",
 	"%s processes":                     "$1 个进程",
 	"1 process":                        "1 个进程",

@@ -26,7 +26,9 @@ type execution struct {
 	faultsUsed   int
 	expiriesUsed int
 	steps        int
-	consecutive  int // steps of lastProcess without a pause
+	consecutive  int  // steps of lastProcess without a pause
+	polls        int  // how often time has passed during a wait that was within its time limit
+	cutShort     bool // the run has ended at the limit of steps, but many of them were polls
 }
 
 func newExecution(w *world.World, lock preflight.Result, bounds Bounds) *execution {
@@ -178,7 +180,7 @@ func (x *execution) observe() {
 	x.view = x.View()
 }
 
-// A run that does not end is a violation, whatever the lock promises.
+// A run that does not end is a violation, whatever the lock promises, unless a waiter only polls very often.
 const (
 	maxSteps       = 1000
 	maxConsecutive = 50               // steps of one process without a pause
@@ -191,10 +193,19 @@ func (x *execution) limitLength(previous string) {
 	if x.lastProcess == "" || x.lastProcess != previous {
 		x.consecutive = 0
 	}
-	if x.steps > maxSteps || x.consecutive > maxConsecutive {
+	mayWait := func(a world.ProcessView) bool { return a.Waits && !a.Dead && a.BudgetEnd >= x.view.Now }
+	if x.lastProcess == "" && x.any(mayWait) {
+		x.polls++
+	}
+	if x.Broken() == nil && (x.steps > x.stepLimit() || x.consecutive > maxConsecutive) {
+		x.cutShort = x.consecutive <= maxConsecutive && x.polls > x.steps/10
 		x.ReportEndless()
 	}
 }
+
+// stepLimit grows with the lease of the lock, because a waiter polls more often during a longer wait. It does not grow
+// far, because each step of a long run takes longer.
+func (x *execution) stepLimit() int { return maxSteps * min(max(1, int(x.Stretched(ttl)/ttl)), 4) }
 
 // finished returns the indices of the processes whose program has ended.
 func (x *execution) finished() (finished []int) {

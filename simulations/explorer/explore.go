@@ -64,6 +64,7 @@ type explorer struct {
 	repeatability
 	final      *verdict.Report   // of a run after which no other is necessary
 	violations map[string]string // with findAll: each, and the first schedule that has it
+	cutShort   bool              // a run was: see execution
 	runs       int
 	commands   int // sent in all runs
 
@@ -77,6 +78,8 @@ func newExplorer(t *testing.T, subject locks.Subject, bounds Bounds, o options) 
 		graph: search.New(search.Options[state]{}), violations: map[string]string{},
 	}
 }
+
+const pollsTooOften = "a waiter polls too often to try every interleaving; let it sleep longer between two attempts"
 
 // explore searches until there is a result. Each case below ends the exploration, or is a reason to
 // search once more from the start.
@@ -108,6 +111,8 @@ func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) v
 			return e.reportViolation(t, violation)
 		case e.irreproducible.Load(): // the steps after it are unexplored
 			return verdict.Report{Verdict: verdict.NotJudged, Reason: irreproducibleReason(e.subject)}
+		case e.cutShort:
+			return verdict.Report{Verdict: verdict.NotJudged, Reason: pollsTooOften}
 		case e.nondeterministic && repetition < repetitions: // another search may see another outcome
 			e.nondeterministic, complete = false, e.report(verdict.Holds)
 			repetition++

@@ -21,6 +21,7 @@ type result struct {
 	stateMismatch   bool   // diverged, but the same steps are enabled there
 	executed        string // of the path, if it violates a promise
 	resumedAfterEnd bool   // a process had a step to execute after the end of its program
+	cutShort        bool   // see execution
 	final           *verdict.Report
 }
 
@@ -43,7 +44,7 @@ func (e *explorer) run(x *execution, item frontierItem) (r result) {
 	if r = e.followPath(x, item); !r.diverged {
 		e.exploreFrom(x, item, &r)
 	}
-	r.commands = x.Trace().Commands()
+	r.commands, r.cutShort = x.Trace().Commands(), x.cutShort
 	if x.Lacks() != "" { // the outcome says nothing about the lock
 		report := verdict.Of(x.World)
 		r.final = &report
@@ -109,7 +110,7 @@ func (e *explorer) exploreFrom(x *execution, item frontierItem, r *result) {
 // violates tells whether a run has ended with a violation that ends the exploration, too.
 func (e *explorer) violates(x *execution) bool {
 	broken := x.Broken()
-	return broken != nil && !slices.Contains(e.bounds.Ignore, broken.Invariant)
+	return broken != nil && !x.cutShort && !slices.Contains(e.bounds.Ignore, broken.Invariant)
 }
 
 // state returns the state of an execution. Without merging, it is the schedule.

@@ -85,6 +85,7 @@ func (e *explorer) addResult(j *job) {
 	e.record(j.frontierItem, j.result)
 	e.resumedAfterEnd = e.resumedAfterEnd || j.result.resumedAfterEnd && e.mergeStates && !e.keepFinishedHistory
 	e.nondeterministic = e.nondeterministic || j.runs > 1
+	e.cutShort = e.cutShort || j.result.cutShort
 	for _, v := range j.result.violations {
 		if text := fmt.Sprint(v.Invariant, ": ", v.Text); e.findAll && e.violations[text] == "" {
 			e.violations[text] = j.Schedule()

@@ -212,6 +212,8 @@ func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
 	pause := 450 * time.Millisecond
 	if l.has("never tries again") {
 		pause = time.Hour
+	} else if l.has("polls fast") {
+		pause = 10 * time.Millisecond
 	}
 	for {
 		if acquired, err := l.acquire(ctx, ttl, renews); acquired || err != nil {

@@ -77,6 +77,20 @@ func TestDelayIsMeasuredInLeases(t *testing.T) {
 	}
 }
 
+// A wait with very many attempts is no endless call, whether the pause is short or the lease is long.
+func TestWaiterThatPollsOftenIsSound(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	for lock, want := range map[string]verdict.Verdict{"waits; polls fast": verdict.NotJudged, "waits; 5m": verdict.Holds} {
+		s := sessionFor(t, lock, judge.OwnerOnly)
+		s.Bounds.Expiries, s.Bounds.Faults, s.Bounds.OnlyFaults = 1, 1, "k"
+		s.examine()
+		found := s.exploreOnce(0, s.Bounds)
+		require.Equal(t, want, found.Verdict, "%s: %s", lock, found.Sentence())
+	}
+}
+
 func TestWrongLeaseRemainsABug(t *testing.T) {
 	for lease, promise := range map[string]judge.Invariant{
 		"times 1000": judge.NoOrphan, "times 60": judge.NoOrphan, "constant times 1000": judge.NoOrphan,
