@@ -59,6 +59,7 @@ var _ = translate.Add(translate.Table{
 	"the TTL in whole seconds (rounded up)":   "向上取整到秒的 TTL",
 	"the TTL in whole seconds (rounded down)": "向下取整到秒的 TTL",
 	"Callers know this lease. The times of the races are stretched with it.": "调用方知道实际的租约。故障场景里的时间按它等比例缩放。",
+	"Longer TTLs: for %s, the lease is %s.":                                  "更长的 TTL：传入 $1 时，租约是 $2。",
 	"A watchdog that first renews the lease after more than %s.":             "第一次续期晚于 $1 的看门狗。",
 	"a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most (for the watchdog of Redisson, with Config.setLockWatchdogTimeout)": "租约是 $1，按真实时间运行太慢；请把它设为调用传入的 TTL，或者不超过 $2（Redisson 的看门狗用 Config.setLockWatchdogTimeout 设置）",
 

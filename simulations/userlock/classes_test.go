@@ -108,6 +108,7 @@ func TestCorrectTwins(t *testing.T) {
 		"watchdog; sleeps":     "The watchdog, during work of up to 100 leases.",
 		"watchdog; one client": "is not told of its loss",
 		"whole seconds only":   "Not run (short-ttl): the lock refuses a TTL below one second with an error.",
+		"at most 15s":          "Longer TTLs: for 20.7s, the lease is 15s.",
 		"single use":           "Not run (second-use): the lock refuses a second use with an error.",
 		"other methods":        "Lock is not called, because its signature is not Lock(ctx, ttl) error. Other methods: Extend.",
 	} {

@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
 )
 
@@ -40,7 +41,11 @@ func (s *session) measureLease(first time.Duration) {
 	if s.Program != "" { // it may send the end of the lease, by its own clock
 		tolerance = 200 * time.Millisecond
 	}
-	rule := leaseRuleOf(first, s.runTrial(trial{method: "TryLock", ttl: secondTTL}).held[s.results.Key], tolerance)
+	second := s.runTrial(trial{method: "TryLock", ttl: secondTTL}).held[s.results.Key]
+	rule := leaseRuleOf(first, second, tolerance)
+	if rule.leaseOf == nil && (first-firstTTL).Abs() <= tolerance && second > 0 && (second-secondTTL).Abs() > time.Second {
+		s.results.Unseen = fmt.Sprintf("Longer TTLs: for %s, the lease is %s.", trace.Seconds(secondTTL), trace.Seconds(second))
+	}
 	if rule.leaseOf == nil || s.Program == "" && preflight.Check(s.t, s.subject).Admission != nil { // then the TTL of its key is not its lease
 		return
 	}

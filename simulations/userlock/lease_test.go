@@ -23,6 +23,7 @@ var ownLeases = map[string]func(ttl time.Duration) time.Duration{
 	"up":             roundUp,
 	"twice":          func(ttl time.Duration) time.Duration { return 2 * ttl },
 
+	"at most 15s":         func(ttl time.Duration) time.Duration { return min(ttl, 15*time.Second) },
 	"times 1000":          func(ttl time.Duration) time.Duration { return 1000 * ttl },
 	"times 60":            func(ttl time.Duration) time.Duration { return 60 * ttl },
 	"constant times 1000": constant(10_000 * time.Second),
