@@ -23,6 +23,7 @@ var ownLeases = map[string]func(ttl time.Duration) time.Duration{
 	"up":             roundUp,
 	"twice":          func(ttl time.Duration) time.Duration { return 2 * ttl },
 
+	"at most 15s":         func(ttl time.Duration) time.Duration { return min(ttl, 15*time.Second) },
 	"times 1000":          func(ttl time.Duration) time.Duration { return 1000 * ttl },
 	"times 60":            func(ttl time.Duration) time.Duration { return 60 * ttl },
 	"constant times 1000": constant(10_000 * time.Second),
@@ -66,6 +67,28 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 			require.Contains(t, concludeWithFaults(t, lease+"; watchdog; plain expire").Broken, judge.OwnerOnly)
 			require.Contains(t, concludeWithFaults(t, lease+"; watchdog; wrong unit").Broken, judge.NoOrphan)
 		})
+	}
+}
+
+// A lost reply delays a lock that polls by one lease, however long that is.
+func TestDelayIsMeasuredInLeases(t *testing.T) {
+	for _, lease := range []string{"3s", "margin", "twice"} {
+		c := concludeWithoutRules(sessionFor(t, lease+"; waits"))
+		require.Equal(t, Delay, c.Violations[0].Consequence(), "%s\n%s", lease, c.Violations[0].Run)
+	}
+}
+
+// A wait with very many attempts is no endless call, whether the pause is short or the lease is long.
+func TestWaiterThatPollsOftenIsSound(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	for lock, want := range map[string]verdict.Verdict{"waits; polls fast": verdict.NotJudged, "waits; 5m": verdict.Holds} {
+		s := sessionFor(t, lock, judge.OwnerOnly)
+		s.Bounds.Expiries, s.Bounds.Faults, s.Bounds.OnlyFaults = 1, 1, "k"
+		s.examine()
+		found := s.exploreOnce(0, s.Bounds)
+		require.Equal(t, want, found.Verdict, "%s: %s", lock, found.Sentence())
 	}
 }
 
