@@ -19,7 +19,7 @@ var folder = regexp.MustCompile(`^((\.\.?|~)([/\\]|$)|/|[A-Za-z]:[/\\])`)
 // address matches the address of a server. It may contain a password, so no error may quote it.
 var address = regexp.MustCompile(`://|^[^/\\]*:[^/\\]*@`)
 
-var errAddress = errors.New("the address of a server needs its name, without spaces: REDIS_URL=redis://...")
+var errAddress = errors.New("the address of a server needs its name, without spaces: REDIS_URL=redis://HOST:PORT")
 
 // Parse returns the command that words name, and the values of its arguments. The words are those after the name of the
 // lab's program, or after make: "replay", "LOCK=../lock", "SCHEDULE=AAAtBA" is the same as "replay-lock", "../lock", "AAAtBA".

@@ -15,7 +15,7 @@ var _ = translate.Add(translate.Table{
 	"there is no command: only variables are given":                                 "只有变量，缺少命令",
 	"there is no variable %s; the nearest name is %s":                               "没有变量 $1，最接近的是 $2",
 	"the home folder is unknown: type the path without ~":                           "找不到用户主目录，请输入不带 ~ 的路径",
-	"the address of a server needs its name, without spaces: REDIS_URL=redis://...": "服务器地址前面要写变量名，中间不能有空格：REDIS_URL=redis://...",
+	"the address of a server needs its name, without spaces: REDIS_URL=redis://HOST:PORT": "服务器地址前面要写变量名，中间不能有空格：REDIS_URL=redis://HOST:PORT",
 
 	"there is no race %s; RACE is one of:":                               "没有故障场景 $1；RACE 可以是：",
 	"there is no lock %s; STAGE is a number from 1 to 5, or one of:":     "没有锁 $1；STAGE 可以是 1 到 5 的数字，或者：",

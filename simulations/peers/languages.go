@@ -20,7 +20,7 @@ type language struct {
 	install   []string // a command
 	installed string   // a file that the command writes. It is up to date if it is newer than the files of the folder
 
-	build func() error // if it is not nil, it replaces the fields above
+	build func() error // if it is not nil, it replaces programs and install
 
 	once sync.Once
 	err  error // why the libraries cannot be used
@@ -35,7 +35,7 @@ const (
 )
 
 var (
-	java   = &language{build: func() error { return maven.Adapters.Build("../..") }}
+	java   = &language{needs: "a JDK and Maven", build: func() error { return maven.Adapters.Build("../..") }}
 	python = &language{
 		needs: "Python 3 with pip", programs: []string{"python3"}, folder: "adapters/redis-py",
 		install:   []string{"python3", "-m", "pip", "install", "-q", "--target", "../../../../.build/python", "redis==" + redisPyVersion},

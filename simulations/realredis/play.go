@@ -44,7 +44,13 @@ func Play(t *testing.T, s world.Scenario, subject locks.Subject, lease time.Dura
 			return
 		}
 		for range 3 {
-			if failed = play(t, s, subject, lease, servers, run); !errors.Is(failed, ErrSlow) {
+			untested := false // as when a lease has ended while the server was paused
+			failed = play(t, s, subject, lease, servers, func(w *world.World) {
+				run(w)
+				reason, skipped := w.Untested()
+				untested = reason != "" && !skipped && w.Broken() == nil
+			})
+			if !errors.Is(failed, ErrSlow) && (failed != nil || !untested) {
 				return
 			}
 		}

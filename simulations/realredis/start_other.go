@@ -24,7 +24,7 @@ func Start(t *testing.T, args ...string) *Server {
 func (*Server) Addr() string { panic(needsUnix) }
 
 // Client panics, because there is no server.
-func (*Server) Client() *redis.Client { panic(needsUnix) }
+func (*Server) Client(...func(*redis.Options)) *redis.Client { panic(needsUnix) }
 
 // StartIfInstalled returns nil: starting a redis-server needs a Unix system.
 func StartIfInstalled(*testing.T) *Redis { return nil }

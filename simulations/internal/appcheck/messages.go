@@ -2,7 +2,7 @@ package appcheck
 
 // These are the reasons why a program cannot be explored.
 const (
-	negativeBound   = "Expiries, Faults and Preemptions must not be negative"
+	negativeBound   = "the options Expiries, Faults and Preemptions must not be negative"
 	missingLimit    = "the options TimeLimit and MaxSteps must be positive"
 	unknownKind     = "the kinds of faults are Crash, LostRequest, LostReply, Pause and Failover"
 	wrongCalls      = "the test must call run.Process one to four times, and then run.Wait once"
