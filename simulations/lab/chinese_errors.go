@@ -12,9 +12,9 @@ var _ = translate.Add(translate.Table{
 	"%s has two values for %s":                           "$1 的参数 $2 有两个值",
 	"%s needs more arguments: %s":                        "$1 还缺少参数：$2",
 
-	"there is no command: only variables are given":                                 "只有变量，缺少命令",
-	"there is no variable %s; the nearest name is %s":                               "没有变量 $1，最接近的是 $2",
-	"the home folder is unknown: type the path without ~":                           "找不到用户主目录，请输入不带 ~ 的路径",
+	"there is no command: only variables are given":                                       "只有变量，缺少命令",
+	"there is no variable %s; the nearest name is %s":                                     "没有变量 $1，最接近的是 $2",
+	"the home folder is unknown: type the path without ~":                                 "找不到用户主目录，请输入不带 ~ 的路径",
 	"the address of a server needs its name, without spaces: REDIS_URL=redis://HOST:PORT": "服务器地址前面要写变量名，中间不能有空格：REDIS_URL=redis://HOST:PORT",
 
 	"there is no race %s; RACE is one of:":                               "没有故障场景 $1；RACE 可以是：",
