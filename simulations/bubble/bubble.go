@@ -185,11 +185,22 @@ func reportPanic(panicked any, stack []stacktrace.Frame) {
 		switch ownerOf(f) {
 		case lock:
 			message, _, _ := strings.Cut(strings.TrimPrefix(fmt.Sprint(panicked), "runtime error: "), "\n")
-			r.abandon("the lock panics at " + f.String() + ": " + message)
+			r.abandon("the lock panics at " + f.String() + ": " + message + situationOf(stack))
 		case lab:
 			return
 		}
 	}
+}
+
+// situationOf explains a panic in a call that the author of a lock may not expect. Packages world and contract make that
+// call through a function unlockUnacquired.
+func situationOf(stack []stacktrace.Frame) string {
+	for _, f := range stack {
+		if ownerOf(f) == lab && strings.HasSuffix(f.Function, ".unlockUnacquired") {
+			return "; Unlock was called without an acquisition"
+		}
+	}
+	return ""
 }
 
 // abandon reports a fault and blocks the calling goroutine for ever, on a channel from outside of the

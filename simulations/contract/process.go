@@ -3,6 +3,7 @@ package contract
 import (
 	"context"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -17,6 +18,7 @@ type process struct {
 	wire       *Wire
 	letter     string
 	transcript *transcript
+	acquired   atomic.Bool // at least once
 }
 
 // process starts another process that uses the lock.
@@ -39,13 +41,18 @@ func (rt *ruleTest) processFor(name string) *process {
 // TryLock calls TryLock.
 func (p *process) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	taken, err := p.Locker.TryLock(ctx, ttl)
+	p.acquired.CompareAndSwap(false, taken)
 	p.transcript.recordResult(p.letter, "TryLock", err, strconv.FormatBool(taken))
 	return taken, err
 }
 
 // Unlock calls Unlock.
-func (p *process) Unlock(ctx context.Context) error {
-	err := p.Locker.Unlock(ctx)
+func (p *process) Unlock(ctx context.Context) (err error) {
+	if p.acquired.Load() {
+		err = p.Locker.Unlock(ctx)
+	} else {
+		err = unlockUnacquired(ctx, p.Locker)
+	}
 	p.transcript.recordResult(p.letter, "Unlock", err)
 	return err
 }
@@ -53,9 +60,13 @@ func (p *process) Unlock(ctx context.Context) error {
 // Lock calls Lock. Only the rules of waitingContract use it.
 func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
 	err := p.Locker.(locks.Waiter).Lock(ctx, ttl)
+	p.acquired.CompareAndSwap(false, err == nil)
 	p.transcript.recordResult(p.letter, "Lock", err)
 	return err
 }
 
 // Context calls Context. Only the rules of contextContract use it.
 func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }
+
+// unlockUnacquired calls a lock that was never acquired. After a panic, package bubble finds its name in the stack.
+func unlockUnacquired(ctx context.Context, l locks.Locker) error { return l.Unlock(ctx) }

@@ -3,6 +3,7 @@ package external
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 
 	"redislocklab/simulations/foreign/standin"
@@ -10,11 +11,17 @@ import (
 
 // refuse ends this process, which judges the lock, with the reason why that is not possible.
 func refuse(reason string, p *process) {
+	if stack := goPanic.FindString(p.output.String()); stack != "" { // the parent process looks for the lock in it
+		fmt.Fprintf(os.Stderr, "\n%s\n", stack)
+	}
 	if printed := p.lastOutput(); printed != "" {
 		reason += "; its last output: " + strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
 	}
 	exit(reason)
 }
+
+// goPanic matches the end of the output of a program in Go that has panicked.
+var goPanic = regexp.MustCompile(`(?ms)^panic: .*^goroutine \d+ .*`)
 
 const uses = "the program uses "
 

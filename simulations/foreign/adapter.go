@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"context"
 	"embed"
+	"errors"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -52,6 +54,9 @@ func (l Lock) BuildAdapter(ctx context.Context, name, temp string) (path string,
 	return path, err
 }
 
+// missingModule matches the errors of the go command outside of a module.
+var missingModule = regexp.MustCompile(`go\.mod file not found|cannot find main module`)
+
 // runnerName is the name of the runner next to the adapter. It comes last, so that its init function does too.
 const runnerName = "zz_lab_runner.go"
 
@@ -64,7 +69,9 @@ func (env *buildEnv) withRunner(ctx context.Context, adapter string) (files []st
 	}
 	neighbours, err := env.goCommand(ctx, "list", "-e", "-find",
 		`-f={{if eq .Name "main"}}{{join .GoFiles "/"}}/{{join .CgoFiles "/"}}{{end}}`, ".")
-	if err != nil {
+	if refusal := new(Refusal); errors.As(err, &refusal) && missingModule.MatchString(refusal.Compiler) {
+		return nil, refuse("a program in Go needs a go.mod; in", env.Relative(env.Folder)+",", "run `go mod init NAME && go mod tidy`")
+	} else if err != nil {
 		return nil, err
 	}
 	files = strings.FieldsFunc(strings.TrimSpace(string(neighbours)), func(r rune) bool { return r == '/' })

@@ -9,6 +9,8 @@ import (
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/translate"
 )
 
 // completeAdapter has every call, and no client. The name of the lock says how it behaves.
@@ -28,6 +30,9 @@ func newLabLock(name string) labLock {
 	l := labLock{
 		Try:    func(_ context.Context, ttl time.Duration) (bool, error) { last = ttl; return name == "a free lock", nil },
 		Unlock: func(context.Context) error { return errors.New("not held") },
+	}
+	if name == "no handle" {
+		l.Unlock = func(context.Context) error { panic("nil") }
 	}
 	if name == "plain" {
 		return l
@@ -76,6 +81,7 @@ func TestRunnerAnswersEveryCall(t *testing.T) {
 	calls := [][2]string{
 		{"new plain", "ok"}, {"try 1000", "false"}, {"unlock", "error not held"},
 		{"new a free lock", all}, {"try 1500", "true"}, {"token", "1500"}, {"lost", "false"}, {"lock 1000 60000", "error not held"},
+		{"new no handle", all}, {"try 1000", "false"}, {"unlock", "error the lock was never acquired: nil"},
 		{"new taken", all}, {"lock 1000 10", "false"}, {"new leaks", all}, {"lost", "true"},
 	}
 	if exists(filepath.FromSlash("/dev/fd")) {
@@ -87,4 +93,13 @@ func TestRunnerAnswersEveryCall(t *testing.T) {
 		require.NoError(t, err, call[0])
 		require.Equal(t, call[1], result[1], call[0])
 	}
+}
+
+func TestAdapterNeedsModule(t *testing.T) {
+	dir := lockFolder(t, map[string]string{"adapter.go": completeAdapter})
+	_, err := Lock{Root: root, Folder: dir}.BuildAdapter(t.Context(), "adapter.go", t.TempDir())
+	refusal := new(Refusal)
+	require.ErrorAs(t, err, &refusal)
+	require.Contains(t, refusal.Sentence, "needs a go.mod")
+	require.Contains(t, translate.InChinese(refusal.Sentence), "需要 go.mod")
 }

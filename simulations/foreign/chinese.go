@@ -19,6 +19,7 @@ var _ = translate.Add(translate.Table{
 	"%s is a package main, which cannot be imported":                       "$1 是 package main，不能 import",
 	"the lock needs Go %s, but this is %s":                                 "这把锁需要 Go $1，当前版本是 $2",
 	"the lock uses %s instead of go-redis v9":                              "这把锁使用 $1，而不是 go-redis v9",
+	"a program in Go needs a go.mod; in %s, run `%s`":                      "Go 程序需要 go.mod；请在 $1 里运行 `$2`",
 	"there is no file %s":                                                  "没有文件 $1",
 	"Subject is %s; it must be func() locks.Subject":                       "Subject 的类型是 $1，必须是 func() locks.Subject",
 	"package %s has no function %s; " + wanted + " (%s)":                   "package $1 没有函数 $2；" + neededNew + "（见 $3）",

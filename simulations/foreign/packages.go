@@ -218,6 +218,9 @@ func (p *packages) listMore(ctx context.Context, env *buildEnv) error {
 		return nil
 	}
 	list, err := env.list(ctx, append([]string{"-export"}, missing...)...)
+	if slices.ContainsFunc(list, func(next *listedPackage) bool { return next.Export == "" && next.Error == nil }) {
+		list, err = env.list(ctx, append([]string{"-export", "-deps"}, missing...)...) // one of their imports has the error
+	}
 	for _, next := range list {
 		if next.Error != nil && err == nil {
 			err = env.checkRebuildable(next)

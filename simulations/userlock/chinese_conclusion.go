@@ -58,12 +58,20 @@ var _ = translate.Add(translate.Table{
 	"the TTL":                                 "传入的 TTL",
 	"the TTL in whole seconds (rounded up)":   "向上取整到秒的 TTL",
 	"the TTL in whole seconds (rounded down)": "向下取整到秒的 TTL",
-	"Callers know this lease. The times of the races are stretched with it.": "调用方知道实际的租约。故障场景里的时间按它等比例缩放。",
-	"Longer TTLs: for %s, the lease is %s.":                                  "更长的 TTL：传入 $1 时，租约是 $2。",
-	"A watchdog that first renews the lease after more than %s.":             "第一次续期晚于 $1 的看门狗。",
+	"Callers know this lease. The times of the races are stretched with it.":                            "调用方知道实际的租约。故障场景里的时间按它等比例缩放。",
+	"Longer TTLs: for %s, the lease is %s.":                                                             "更长的 TTL：传入 $1 时，租约是 $2。",
+	"A watchdog that first renews the lease after more than %s.":                                        "第一次续期晚于 $1 的看门狗。",
+	"a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most": "租约是 $1，按真实时间运行太慢；请把它设为调用传入的 TTL，或者不超过 $2",
 	"a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most (for the watchdog of Redisson, with Config.setLockWatchdogTimeout)": "租约是 $1，按真实时间运行太慢；请把它设为调用传入的 TTL，或者不超过 $2（Redisson 的看门狗用 Config.setLockWatchdogTimeout 设置）",
 
 	"the judge has skipped some steps":              "有些步骤被跳过了",
 	"every run breaks %s before it can test %s":     "还没有测到 $2，每次运行就已经违反了 $1",
 	"a program has one lock object in each process": "外部程序的每个进程只有一个锁对象",
+})
+
+// A rule that shows two holders. Other translations of a rule's failure omit the call.
+var _ = translate.Add(translate.Table{
+	"exclusion: TryLock without a connection: expected false and an error, got true.":                     "exclusion：连接已经断开，TryLock 却返回了 true。",
+	"exclusion: TryLock %s: expected false, got true.":                                                    "exclusion：其他持有者还没有释放锁，TryLock 却返回了 true。",
+	"exclusion: TryLock after Unlock by a process that does not hold the lock: expected false, got true.": "exclusion：没有持有锁的进程调用 Unlock 之后，TryLock 应该返回 false，却返回了 true。",
 })

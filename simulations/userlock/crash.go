@@ -18,6 +18,10 @@ import (
 func (p *program) explainExit(output string) (printed, reason, crash string) {
 	output = p.lock.RealPaths(output)
 	if before, after, refused := strings.Cut(output, "\n"+standin.Refused); refused {
+		if printed, stack, panicked := strings.Cut(before, "\npanic: "); panicked && p.adapter != "" {
+			reason, crash = p.explainPanic("panic: " + stack)
+			return printed, reason, crash
+		}
 		reason, _, _ = strings.Cut(after, "\n")
 		return before, reason, ""
 	}
@@ -111,7 +115,15 @@ func (p *program) callInLock(f stacktrace.Frame) (string, bool) {
 	if !slices.Contains(p.Homes, filepath.Dir(f.File)) {
 		return "", false
 	}
-	return fmt.Sprintf("%s:%d, in %s", p.lock.Relative(f.File), f.Line, shortName(f.Function)), true
+	return p.describe(f), true
+}
+
+// describe names the file, the line and the function of a call.
+func (p *program) describe(f stacktrace.Frame) string {
+	if filepath.IsAbs(f.File) { // unless it was built with -trimpath
+		f.File = p.lock.Relative(f.File)
+	}
+	return fmt.Sprintf("%s:%d, in %s", f.File, f.Line, shortName(f.Function))
 }
 
 // shortName shortens "redislocklab/stage3_lua/exercise.(*Lock).Lock.func1" to "Lock".

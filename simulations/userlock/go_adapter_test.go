@@ -3,6 +3,7 @@ package userlock
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -36,6 +37,7 @@ func TestProgramAdapter(t *testing.T) {
 		return labFile(t, foreign.ProgramAdapter, append(replacements, "go-redis/redis/v8", "redis/go-redis/v9")...)
 	}
 	correct := lockWithToken(`"crypto/rand"`, "rand.Text()")
+	const failing = "package lock\n\nimport \"strings\"\n\nfunc Fail() { _ = strings.Repeat(\"ab\", -1) }\n"
 	for name, test := range map[string]struct {
 		files  map[string]string
 		want   verdict.Verdict
@@ -48,6 +50,12 @@ func TestProgramAdapter(t *testing.T) {
 			"lock/lab adapter.go": adapter(`"example.com/shop/lock"`, "", "lock.New", "New")}},
 		"a panic": {want: verdict.NotJudged, reason: "panic: no driver", files: map[string]string{"lock/lock.go": correct,
 			"lock/lab adapter.go": adapter("return l.Unlock(ctx)", `panic("no driver")`)}},
+		"a panic of the lock": {want: verdict.Broken, reason: "lock.go:5, in Fail:\npanic: strings: negative", files: map[string]string{"lock/lock.go": correct,
+			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("return l.Unlock(ctx)", "lock.Fail(); return nil")}},
+		"a panic in a goroutine": {want: verdict.Broken, reason: "lock.go:5, in Fail", files: map[string]string{"lock/lock.go": correct,
+			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("return l.Unlock(ctx)", "go lock.Fail(); select {}")}},
+		"a panic in newLabLock": {want: verdict.NotJudged, reason: "the adapter fails at", files: map[string]string{"lock/lock.go": correct,
+			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("l := ", "lock.Fail(); l := ")}},
 		"a compiler error": {want: verdict.NotJudged, reason: "lock/lab adapter.go:22", files: map[string]string{"lock/lock.go": correct,
 			"lock/lab adapter.go": adapter("l.Unlock", "l.Release")}},
 		"a complete program": {want: verdict.NotJudged, reason: "its last output: complete", files: map[string]string{
@@ -58,7 +66,7 @@ func TestProgramAdapter(t *testing.T) {
 			before := listing(t, dir)
 			c := conclude(t, Lock{Program: "lock/lab adapter.go", Dir: dir, Bounds: explorer.Bounds{Faults: 1}})
 			require.Equal(t, test.want, c.Verdict, "%s%s %v", c.Compiler, c.Reason, c.Broken)
-			require.Contains(t, c.Compiler+c.Reason, test.reason)
+			require.Contains(t, c.Compiler+c.Reason+c.Crash, test.reason)
 			require.Equal(t, before, listing(t, dir), "the judge writes nothing there")
 		})
 	}
@@ -74,6 +82,21 @@ func TestPackageAdapter(t *testing.T) {
 		"lock/testdata/judge/adapter.go": labFile(t, foreign.PackageAdapter)})
 	c := conclude(t, Lock{Folder: "lock/testdata/judge", Dir: dir})
 	require.Equal(t, verdict.Holds, c.Verdict, c.Compiler+c.Reason)
+}
+
+// The explorer and a rule both call Unlock without an acquisition.
+func TestPackageAdapterWithoutNilCheck(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	dir := shopProject(t, map[string]string{"lock/lock.go": lockWithToken(`"crypto/rand"`, "rand.Text()"),
+		"lock/testdata/judge/adapter.go": labFile(t, foreign.PackageAdapter, "lock *lock.Mutex", "lock, handle *lock.Lock",
+			"lock.NewMutex(client, name)", "lock.New(client, name), nil", "h.lock.Release", "h.handle.Unlock",
+			"return h.lock.Acquire(ctx, ttl)", "ok, err := h.lock.TryLock(ctx, ttl); if ok { h.handle = h.lock }; return ok, err")})
+	c := conclude(t, Lock{Folder: "lock/testdata/judge", Dir: dir, Bounds: explorer.Bounds{Actors: 2, Faults: 2}})
+	require.Equal(t, verdict.Broken, c.Verdict, c.Compiler+c.Reason)
+	require.Equal(t, needsNilCheck, c.Explorations[0].Remark())
+	require.True(t, slices.ContainsFunc(c.Rules, func(f Finding) bool { return !f.Convention && f.asViolation().Remark() == needsNilCheck }))
 }
 
 func TestProgramMayBeCommand(t *testing.T) {

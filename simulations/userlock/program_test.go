@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/judge"
@@ -177,7 +178,10 @@ func TestProgramWithFixedLease(t *testing.T) {
 	step = s.replayStep()
 	found = step.run(step.Finding)
 	require.Equal(t, verdict.NotJudged, found.Verdict)
-	require.Contains(t, found.Reason, "Config.setLockWatchdogTimeout")
+	require.Contains(t, found.Reason, "is too long for races in real time")
+	require.NotContains(t, found.Reason, "Redisson", "the lock is not in Java")
+	s.Program = commands.Java("shop.Lock", ".")
+	require.Contains(t, s.whyNotInRealTime(), "Config.setLockWatchdogTimeout")
 }
 
 // If the runs cannot be reproduced, the judge tries again with new processes.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/realredis"
@@ -84,8 +85,12 @@ func (s *session) whyNotInRealTime() string {
 	}
 	switch {
 	case lease > longest:
-		return fmt.Sprintf("a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most "+
-			"(for the watchdog of Redisson, with Config.setLockWatchdogTimeout)", trace.Seconds(lease), longest)
+		reason := fmt.Sprintf("a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most",
+			trace.Seconds(lease), longest)
+		if _, _, isJava := commands.CutJava(s.Program); isJava {
+			reason += " (for the watchdog of Redisson, with Config.setLockWatchdogTimeout)"
+		}
+		return reason
 	case s.Program != "":
 		return s.whyUnfit()
 	}

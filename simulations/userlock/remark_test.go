@@ -17,3 +17,9 @@ func TestRemark(t *testing.T) {
 	require.Contains(t, remark, "context.WithoutCancel")
 	require.NotEqual(t, remark, translate.InChinese(remark), "missing in chinese.go")
 }
+
+func TestViolationOfRuleNamesItsPromise(t *testing.T) {
+	f := Finding{Verdict: verdict.Broken, Rule: "Another call works.", Admitted: true, Message: "TryLock: expected false, got true\n"}
+	require.Equal(t, "exclusion: TryLock: expected false, got true.\n", f.asViolation().Story)
+	require.Contains(t, translate.InChinese("exclusion: TryLock while it is held: expected false, got true."), "TryLock 却返回")
+}

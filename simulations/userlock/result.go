@@ -148,9 +148,18 @@ func (f Finding) Failure() string {
 const endedContext = "Unlock gets the context of the wait, which can end while the holder works. " +
 	"It must release the lock all the same: context.WithoutCancel"
 
-// Remark explains a run in which Unlock gets the context of the wait, which looks as if the simulator had ended it. It is
-// "" for other runs.
+// unacquired ends the text of a panic, and needsNilCheck is the remark about it.
+const (
+	unacquired    = "; Unlock was called without an acquisition"
+	needsNilCheck = "The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there."
+)
+
+// Remark explains a call of Unlock that may surprise: without an acquisition, or with the context of the wait, which looks
+// as if the simulator had ended it. It is "" for other runs.
 func (f Finding) Remark() string {
+	if strings.HasSuffix(f.Sentence(), unacquired) {
+		return needsNilCheck
+	}
 	if f.Run == nil || !slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool { return e.Call == trace.UnlockWithEndedContext }) {
 		return ""
 	}

@@ -20,7 +20,12 @@ func (f Finding) asViolation() Finding {
 	default:
 		return Finding{}
 	}
-	violation.Story = f.Rule + "\n" + f.Transcript + violation.Message + "\n"
+	if violation.Invariant == judge.Exclusion || strings.HasSuffix(violation.Message, unacquired) {
+		// The message names the call, and the sentence of the rule may be about another one.
+		violation.Story = f.Transcript + judge.Violation{Invariant: violation.Invariant, Text: violation.Message}.String() + "\n"
+	} else {
+		violation.Story = f.Rule + "\n" + f.Transcript + violation.Message + "\n"
+	}
 	return violation
 }
 

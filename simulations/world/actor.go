@@ -26,6 +26,8 @@ type Actor struct {
 	burst        burst
 	lateCommands int // sent after the time limit of the current wait
 	tokensSent   int // how many different ones
+
+	acquired bool // at least once
 }
 
 func newActor(w *World, subject locks.Subject) *Actor {

@@ -80,7 +80,13 @@ func (a *Actor) excuseDelay(since time.Duration, err error) {
 func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 	a.holder.Inside, a.process.Unanswered = false, false
 	var err error
-	sent := a.runLock(t, func() { err = a.lock.Unlock(ctx) })
+	sent := a.runLock(t, func() {
+		if a.acquired {
+			err = a.lock.Unlock(ctx)
+		} else {
+			err = unlockUnacquired(ctx, a.lock)
+		}
+	})
 	switch {
 	case err == nil:
 		a.world.judge.Unlocked(&a.holder)
@@ -110,6 +116,7 @@ func (a *Actor) runLock(t *sim.RunToken, code func()) (sent bool) {
 
 // enter begins the critical section.
 func (a *Actor) enter() {
+	a.acquired = true
 	a.process.AddToHistory(a.world.now(), "", "inside")
 	a.world.judge.Acquired(&a.holder)
 	if f, ok := a.lock.(locks.Fencer); ok {
@@ -168,3 +175,6 @@ func (a *Actor) recordError(call string, err error) {
 	}
 	a.process.Record(trace.Event{Kind: trace.Failed, Call: call, Error: text})
 }
+
+// unlockUnacquired calls a lock that was never acquired. After a panic, package bubble finds its name in the stack.
+func unlockUnacquired(ctx context.Context, l locks.Locker) error { return l.Unlock(ctx) }

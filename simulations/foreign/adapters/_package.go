@@ -20,4 +20,5 @@ func (h *Holder) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return h.lock.Acquire(ctx, ttl) // false, nil if another process holds the lock
 }
 
+// Unlock is also called without an acquisition: if you keep a handle, check it for nil.
 func (h *Holder) Unlock(ctx context.Context) error { return h.lock.Release(ctx) }

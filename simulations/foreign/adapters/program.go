@@ -19,6 +19,6 @@ func newLabLock(name string) labLock {
 	l := lock.New(labClient, name)
 	return labLock{ // optional: Lock, Token, Lost
 		Try:    func(ctx context.Context, ttl time.Duration) (bool, error) { return l.TryLock(ctx, ttl) },
-		Unlock: func(ctx context.Context) error { return l.Unlock(ctx) },
+		Unlock: func(ctx context.Context) error { return l.Unlock(ctx) }, // also called without an acquisition
 	}
 }

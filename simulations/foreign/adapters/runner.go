@@ -50,7 +50,6 @@ func labCheck(err error) {
 }
 
 func main() {
-	defer func() { labCheck(fmt.Errorf("panic: %v", recover())) }() // the lab shows only the last lines of a stack
 	connection, err := net.Dial("tcp", labAddress)
 	labCheck(err)
 	lab := labConnection{connection, bufio.NewReader(connection)}
@@ -67,7 +66,8 @@ func main() {
 // labHolder has the current lock object.
 type labHolder struct {
 	labLock
-	endWait context.CancelFunc // of the last wait; nil: there was none
+	acquired bool               // at least once
+	endWait  context.CancelFunc // of the last wait; nil: there was none
 }
 
 // answer makes a call such as "try 10000", and returns its result.
@@ -88,7 +88,7 @@ func (h *labHolder) answer(call string) string {
 	case "lock":
 		result, err = h.wait(ttl, limit)
 	case "unlock":
-		err = h.Unlock(context.Background())
+		err = h.unlock()
 	case "token":
 		result = h.Token()
 	case "lost":
@@ -99,7 +99,23 @@ func (h *labHolder) answer(call string) string {
 	if err != nil {
 		return "error " + err.Error()
 	}
+	if name == "try" || name == "lock" {
+		h.acquired = h.acquired || result == true
+	}
 	return fmt.Sprint(result)
+}
+
+// unlock also calls a lock that was never acquired, which must not release the lock of another process. An adapter often
+// has no handle then, so a panic is only an error.
+func (h *labHolder) unlock() (err error) {
+	if !h.acquired {
+		defer func() {
+			if panicked := recover(); panicked != nil {
+				err = fmt.Errorf("the lock was never acquired: %v", panicked)
+			}
+		}()
+	}
+	return h.Unlock(context.Background())
 }
 
 // create replaces the lock object, and returns "ok" with its optional calls.
@@ -107,6 +123,7 @@ func (h *labHolder) create(name string) (string, error) {
 	if h.endWait != nil {
 		h.endWait()
 	}
+	h.acquired = false
 	if h.labLock = newLabLock(name); h.Try == nil || h.Unlock == nil {
 		return "", errors.New("newLabLock must set Try and Unlock")
 	}
