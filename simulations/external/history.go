@@ -19,6 +19,7 @@ type history struct {
 	commands     int    // of that call
 	failures     int    // of those commands
 	holds        bool   // the lock
+	ownError     bool   // a call of this run has returned an error, although none of its commands has failed
 
 	name, previousName string   // of the lock in this run, and in the one before
 	creationCommands   []string // the names of the commands of the first call "new"
@@ -31,13 +32,14 @@ func (h *history) beginCall(call string) {
 	defer h.mu.Unlock()
 	if name, isNew := strings.CutPrefix(call, "new "); isNew {
 		h.unfinished = h.unfinished || h.holds || h.call != ""
-		h.previousName, h.name, h.earlierCalls, h.holds = h.name, name, "", false
+		h.previousName, h.name, h.earlierCalls, h.holds, h.ownError = h.name, name, "", false, false
 	}
 	h.call, h.commands, h.failures = call, 0, 0
 }
 
-// endCall records a result. It returns everything in this run that has led to the call, and whether the program has sent a
-// command during it. situation is "" for a call that cannot be compared with those of other runs.
+// endCall records a result. It returns everything in this run that has led to the call, and whether the program has sent its
+// commands: at least one, and "try" has not given up by itself. situation is "" for a call that cannot be compared with
+// those of other runs.
 func (h *history) endCall(result string, realTime bool) (situation string, sent bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -52,12 +54,15 @@ func (h *history) endCall(result string, realTime bool) (situation string, sent 
 	default:
 		return "", false
 	}
+	ownError := strings.HasPrefix(outcome, "error") && h.failures == 0
+	h.ownError = h.ownError || ownError
 	call := strings.Join(words[:min(2, len(words))], " ") // without the time limit of a wait
 	if !realTime || h.earlierCalls == "" {                // in real time, later calls also depend on clocks and watchdogs
 		situation = h.earlierCalls + call
 	}
 	h.earlierCalls += fmt.Sprintln(call, h.commands, h.failures, outcome)
-	return situation, h.commands > 0
+	gaveUp := ownError && words[0] == "try" // other calls may report a lost lock or a timeout as an error
+	return situation, h.commands > 0 && !gaveUp
 }
 
 // admit counts a request, unless it is left over: the destructor of the previous lock sends it while "new" replaces that
@@ -94,6 +99,12 @@ func (h *history) failuresInAllRuns() int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.allFailures
+}
+
+func (h *history) hasOwnError() bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.ownError
 }
 
 func (h *history) commandsOfCall() int {

@@ -3,6 +3,7 @@ package external
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 
 	"github.com/redis/go-redis/v9"
 
@@ -28,6 +29,8 @@ type isolation struct {
 	differs bool
 
 	tooManyFailures int // a process has stopped sending after so many; 0: unknown
+
+	ownError atomic.Bool // see HadOwnError
 }
 
 func (i *isolation) compare(situation string, sent bool, failures int) {
@@ -70,6 +73,9 @@ func (i *isolation) countsFailures() bool {
 // finishRun ends the call that a run has left behind, and reports whether the process can serve another run. If failures
 // shorten the life of a process, an empty server answers the commands of that call.
 func (p *process) finishRun() (usable bool) {
+	if p.history.hasOwnError() {
+		p.isolation.ownError.Store(true)
+	}
 	if p.inCall.Load() && !p.inRealTime.Load() && p.isolation.countsFailures() {
 		locks.WithRedis(func(connect func() redis.UniversalClient) {
 			server := newUpstream(connect(), "")
@@ -96,13 +102,21 @@ func (p *Program) KeepsState() bool {
 	return p.isolation.differs
 }
 
+// HadOwnError reports whether a call has returned an error that no failed command explains, since ForgetOwnError. That may
+// be the normal result of the call, or state that KeepsState misses: a circuit breaker may let EVALSHA pass, and reject the
+// EVAL that follows NOSCRIPT.
+func (p *Program) HadOwnError() bool { return p.isolation.ownError.Load() }
+
+// ForgetOwnError resets HadOwnError.
+func (p *Program) ForgetOwnError() { p.isolation.ownError.Store(false) }
+
 // Isolate ends the processes, and makes later runs slower and more independent. Each call goes one step further: a process
 // is replaced after some failed commands, then after each run that has not ended in order, and then after every run. The
-// last step needs KeepsState. Isolate returns false if it has changed nothing.
+// last step needs KeepsState or HadOwnError. Isolate returns false if it has changed nothing.
 func (p *Program) Isolate() bool {
 	i := &p.isolation
 	i.mu.Lock()
-	stricter := i.reuse < reuseClean || i.differs
+	stricter := i.reuse < reuseClean || i.differs || i.reuse == reuseClean && p.HadOwnError()
 	if stricter {
 		i.reuse, i.differs, i.sends = i.reuse+1, false, nil
 	}

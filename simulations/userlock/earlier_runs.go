@@ -4,17 +4,18 @@ import (
 	"slices"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
 
 // independently returns the result of run. If that may depend on state that a program has kept from earlier runs, it
 // isolates the runs, and tries again.
 func (s *session) independently(run func() Finding) Finding {
+	if s.program == nil {
+		return run()
+	}
 	for {
-		found := run()
-		if s.program == nil {
-			return found
-		}
+		found := s.repeatIfDisturbed(run)
 		irreproducible := found.Bounds != nil && found.Verdict == verdict.NotJudged
 		suspect := s.program.KeepsState() || irreproducible || s.needsConfirmation(found) && !s.confirm(found, run)
 		if !suspect || !s.program.Isolate() {
@@ -22,6 +23,24 @@ func (s *session) independently(run func() Finding) Finding {
 			return found
 		}
 		s.runner = nil // it remembers what it has seen of the lock
+	}
+}
+
+// repeatIfDisturbed returns the result of run. If an error of the program's own may have spoiled a simulated race or a
+// rule, it repeats that with new processes: first with the preflight checks, which the error may have spoiled too, and then
+// without them, because they also leave state behind.
+func (s *session) repeatIfDisturbed(run func() Finding) Finding {
+	for repetitions := 0; ; repetitions++ {
+		s.program.ForgetOwnError()
+		f := run()
+		spoiled := f.Verdict == verdict.NotJudged || f.Verdict == verdict.Broken && f.Invariant == judge.Sound
+		if !spoiled || !s.program.HadOwnError() || f.Bounds != nil || f.OnServer || repetitions == 2 {
+			return f
+		}
+		if repetitions == 0 {
+			s.runner = nil
+		}
+		s.program.Restart()
 	}
 }
 

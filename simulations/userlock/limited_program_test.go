@@ -90,6 +90,9 @@ func (p *limitedProgram) try(ctx context.Context, ttl time.Duration) (bool, erro
 	switch p.uses++; {
 	case p.has("breaker") && p.failures >= 3, p.has("wears out") && p.uses > 40:
 		return false, errors.New("the circuit is open")
+	case p.has("gives up after a command") && p.uses > 12:
+		p.Exists(ctx, p.key)
+		return false, errors.New("the circuit is open")
 	case p.has("remembers the holder") && p.held:
 		return false, nil
 	case p.has("checks the drift") && time.Since(p.Time(ctx).Val()).Abs() > time.Minute:

@@ -45,6 +45,7 @@ func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
 		{"destructor", "", explorer.Bounds{}},
 		{"destructor", "plain delete", explorer.Bounds{}},
 		{"remembers the holder", "", explorer.Bounds{}},
+		{"gives up after a command", "", explorer.Bounds{Expiries: noExpiry}},
 		{"wears out", "", explorer.Bounds{}},
 		{"wears out", "plain delete", explorer.Bounds{}},
 	} {
@@ -58,6 +59,9 @@ func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
 			require.Empty(t, c.Reason)
 			require.Equal(t, test.bug == "", c.Verdict == verdict.Holds)
 			require.Equal(t, stateless.Broken, c.Broken)
+			for i, race := range c.Races {
+				require.Equal(t, stateless.Races[i].Verdict == verdict.NotJudged, race.Verdict == verdict.NotJudged, race.Race)
+			}
 			require.Equal(t, stateless.lastExploration().Schedules, c.lastExploration().Schedules)
 		})
 	}
