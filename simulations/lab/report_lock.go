@@ -64,6 +64,9 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 		}
 		highlight := report.Highlight{Title: f.Run.Violation.String() + " " + translate.Text("Consequence: "+string(f.Consequence())+"."), Runs: []report.Run{run}}
 		for _, row := range table.Rows {
+			if c.Renews != nil { // without a watchdog, stage 3 does less work in some races
+				row = row[len(row)-1:]
+			}
 			for _, other := range row {
 				if f.Race != "" && other.Race == f.Race && other.Verdict == verdict.Holds && len(highlight.Runs) == 1 {
 					highlight.Runs = append(highlight.Runs, other)

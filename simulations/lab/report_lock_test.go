@@ -8,7 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/report"
+	"redislocklab/simulations/userlock"
 )
 
 // The page about a lock opens with its violation, and shows the lines that cause it.
@@ -44,6 +47,18 @@ func TestReportLock(t *testing.T) {
 	require.Contains(t, panics.Title, "BROKEN: sound")
 	require.Len(t, panics.Notes, 1)
 	require.Contains(t, panics.Notes[0], "no locks today")
+}
+
+// Stage 3 holds in long-work only because its work is short.
+func TestReportComparesAWatchdogWithStage5(t *testing.T) {
+	run := simulations.Play(t, simulations.Scenarios()[1], simulations.Stages()[0]) // any run with a violation
+	judged := userlock.Judged{
+		Renews: []string{"TryLock"}, Promises: []judge.Invariant{judge.OwnerOnly},
+		Findings: []userlock.Finding{{Race: "long-work", Verdict: run.Verdict, Invariant: judge.OwnerOnly, Run: &run}},
+	}
+	lock := userlock.Lock{Folder: "mine"}
+	page := newLab(t).lockPage(lock, judged.Conclude(lock))
+	require.Equal(t, "stage5_renewal", page.Highlights[0].Runs[1].Lock)
 }
 
 // brokenAtOnce returns the folder of a lock that panics in every call.
