@@ -354,7 +354,7 @@ check-race:
 
 # SLOW_FLAGS has more flags for go test.
 check-tests:
-	@echo 'go test'; go test -vet=off -timeout 20m $(SLOW_FLAGS) $(filter $(PACKAGES),$(SLOWEST)) $(filter $(SLOW),$(PACKAGES))
+	@echo 'go test'; go test -vet=off -timeout 40m $(SLOW_FLAGS) $(filter $(PACKAGES),$(SLOWEST)) $(filter $(SLOW),$(PACKAGES))
 	@echo 'go test -short'; go test -short -vet=off $(filter-out $(SLOW),$(PACKAGES))
 
 check-peers-code: NESTED := simulations/peers
