@@ -2,6 +2,7 @@ package simulations_test
 
 import (
 	"context"
+	"os"
 	"testing"
 	"time"
 
@@ -17,12 +18,28 @@ import (
 )
 
 // A is paused inside Unlock. From stage 3 on, no pause can separate the comparison from the deletion.
+//
+// The test of an early stage passes if it reproduces the bug. With EXPECT=safe, it fails instead.
 func TestGCPause(t *testing.T) {
-	t.Run("stage1", func(t *testing.T) { require.True(t, pausedUnlockDeletes(t, setnx.New)) })
-	t.Run("stage2", func(t *testing.T) { require.True(t, pausedUnlockDeletes(t, ownertoken.New)) })
-	t.Run("stage3", func(t *testing.T) { require.False(t, pausedUnlockDeletes(t, lua.New)) })
-	t.Run("stage4", func(t *testing.T) { require.False(t, pausedUnlockDeletes(t, blocking.New)) })
-	t.Run("stage5", func(t *testing.T) { require.False(t, pausedUnlockDeletes(t, renewal.New)) })
+	const safe = "is_safe"
+	early := map[string]string{"": "reproduces_the_bug", "safe": safe}[os.Getenv("EXPECT")]
+	require.NotEmpty(t, early, "EXPECT must be safe, or empty")
+
+	run := func(stage, claim string, deletes func(*testing.T) bool) {
+		t.Run(stage+"_"+claim, func(t *testing.T) {
+			switch deleted := deletes(t); {
+			case deleted && claim == safe:
+				t.Error("A has deleted B's lock.")
+			case !deleted && claim != safe:
+				t.Error("This stage no longer has the bug.")
+			}
+		})
+	}
+	run("stage1", early, func(t *testing.T) bool { return pausedUnlockDeletes(t, setnx.New) })
+	run("stage2", early, func(t *testing.T) bool { return pausedUnlockDeletes(t, ownertoken.New) })
+	run("stage3", safe, func(t *testing.T) bool { return pausedUnlockDeletes(t, lua.New) })
+	run("stage4", safe, func(t *testing.T) bool { return pausedUnlockDeletes(t, blocking.New) })
+	run("stage5", safe, func(t *testing.T) bool { return pausedUnlockDeletes(t, renewal.New) })
 }
 
 // pausedUnlockDeletes reports whether A deletes B's lock after a pause inside Unlock.
