@@ -1,6 +1,7 @@
 package simulations
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -28,6 +29,37 @@ var expected = newTable(
 	row{failover, "         BROKEN BROKEN BROKEN BROKEN BROKEN BROKEN holds  BROKEN"},
 )
 
+// expectedOfArticles has the same for the locks of the articles.
+//
+// No lock renews its lease, reports a loss or has a fencing token, so overrun, partition and
+// stop-the-world break for all of them, as for stages 1 to 4.
+//
+// block-forever has no time limit. wait-budget sets one, and shows that it is not kept; the article does
+// not promise it.
+//
+// handoff holds because a pause of 100ms between attempts is short enough. The article does not name the
+// duration; with 700ms the verdict would be BROKEN. B acquires the lock before C only because the
+// simulator schedules B first: these locks have no queue.
+var expectedOfArticles = newTable(
+	"                       simple owner  lua   setnx-expire lua-acquire try    block-forever block-budget",
+	row{crashBeforeExpire, "holds  holds  holds BROKEN       holds       holds  holds         holds"},
+	row{misdelete, "        BROKEN holds  holds BROKEN       BROKEN      holds  holds         holds"},
+	row{gcPause, "          BROKEN BROKEN holds BROKEN       BROKEN      holds  holds         holds"},
+	row{handoff, "          –      –      –     –            –           –      holds         holds"},
+	row{waitBudget, "       –      –      –     –            –           –      BROKEN        BROKEN"},
+	row{holderCrash, "      –      –      –     –            –           –      holds         holds"},
+	row{lostReply, "        BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{resent, "           BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{overrun, "          BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{partition, "        BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{deadConnection, "   –      –      –     –            –           –      –             –"},
+	row{stopTheWorld, "     BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{failover, "         BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+)
+
+// expectedOfLesson4 has the same for the two short locks of lesson 4.
+var expectedOfLesson4 = newTable("sleeping waking", row{handoff, "BROKEN holds"})
+
 type row struct {
 	race     world.Scenario
 	verdicts string
@@ -49,15 +81,22 @@ func Scenarios() (races []world.Scenario) {
 }
 
 // Expected returns the verdict that a race must give on a lock, whose name is "stage1_setnx" or only
-// "stage1". It is "" if the table does not have the race or the lock.
+// "stage1". It is "" if no table has the race and the lock.
 func Expected(race, lock string) verdict.Verdict {
-	lock, _, _ = strings.Cut(lock, "_")
-	return Cell(race, slices.Index(expected.locks, lock))
+	lock, _, _ = strings.Cut(path.Base(lock), "_")
+	for _, t := range []table{expected, expectedOfArticles, expectedOfLesson4} {
+		if nth := slices.Index(t.locks, lock); nth >= 0 {
+			return t.cell(race, nth)
+		}
+	}
+	return ""
 }
 
 // Cell returns what Expected does, for the nth lock of beyond.Columns, from 0.
-func Cell(race string, nth int) verdict.Verdict {
-	for _, row := range expected.rows {
+func Cell(race string, nth int) verdict.Verdict { return expected.cell(race, nth) }
+
+func (t table) cell(race string, nth int) verdict.Verdict {
+	for _, row := range t.rows {
 		if verdicts := strings.Fields(row.verdicts); row.race.Name == race && 0 <= nth && nth < len(verdicts) {
 			return verdict.Verdict(verdicts[nth])
 		}

@@ -14,7 +14,7 @@ var roles = []struct{ name, packages string }{
 	{"check of an application", "internal/appcheck shop internal/shopcheck"},
 	{"code of users", "locktest userlock foreign foreign/standin external"},
 	{"servers and clock", "embedded internal/lacks realredis clienthook bubble bubble/sync internal/stall"},
-	{"more locks", "articles beyond beyond/fenced beyond/native beyond/quorum toy"},
+	{"more locks", "articles beyond beyond/fenced beyond/native beyond/quorum internal/waiters toy"},
 	{"course and commands", "locklab lab commands workshop game"},
 	{"output and documents", "drawing picture report markdown terminal internal/printable translate docgen excerpt"},
 	{"utilities", "token stacktrace cputime sourcecode internal/apicheck internal/maven"},

@@ -16,11 +16,7 @@ import (
 
 // race shows a race on a lock as a picture.
 func (g *Generator) race(args []string) (string, error) {
-	play := g.Play
-	if args[1] == sleeper.Name {
-		play = g.playOnSleeper
-	}
-	run, err := play(args[0], args[1])
+	run, err := g.Play(args[0], args[1])
 	if err != nil {
 		return "", err
 	}

@@ -26,6 +26,13 @@ var _ = translate.Add(translate.Table{
 	"there is no SHOW=%s; SHOW=all shows all changes of a stage":         "没有 SHOW=$1；SHOW=all 显示一个阶段的全部改动",
 	firstStage: "第 1 阶段是起点，可以与 simulations/articles/article2_setnx_expire.go 对比",
 
+	"Expected:":      "预期：",
+	lessonDoesNotFit: "本课讲解的是另一种结果，所以不再显示。",
+	serverMayDiffer:  "原因也可能是 REDIS_URL 指定的服务器。不设置这个变量时，故障场景在模拟环境里运行。",
+	restoreWithGit:   "可以用 git 还原代码。这会丢弃你对锁的修改，但保留你的练习：",
+	restoreByCopying: "要还原代码，请从本项目的压缩包里重新复制 $1，但不要覆盖其中的练习。",
+	marksUnexpected:  "^^^^^^ 标出与预期不符，或者违反了另一项保证的结果。其中第一个可以这样查看：$1",
+
 	"STAGE is missing: STAGE=2 is stage 2": "缺少 STAGE，例如 STAGE=2 表示第 2 阶段",
 	"RACE or STAGE is missing: %s":         "缺少 RACE 或 STAGE，例如：$1",
 	"%s lists all races and locks":         "用 $1 列出所有故障场景和锁",

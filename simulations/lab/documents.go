@@ -32,7 +32,7 @@ func (l *Lab) documents() *docgen.Generator {
 	if l.explored == nil {
 		l.explored = map[string]verdict.Report{}
 	}
-	g := &docgen.Generator{T: l.T, Root: l.Root, Play: l.playRace}
+	g := &docgen.Generator{T: l.T, Root: l.Root, Play: l.playAsExpected}
 	g.Blocks = map[string]docgen.Block{
 		"exercise": {Args: 1, Write: l.exerciseStart},
 		"judge":    {Args: 1, Write: l.judgeOutput},
@@ -82,22 +82,21 @@ func (l *Lab) exploration(g *docgen.Generator, lock string) (string, error) {
 	return g.Picture(report.OfExploration(subject, result), markdown.Fence("text", describeExploration(result, subject, bounds)))
 }
 
-// explorationSummary has the verdict of an exploration and the command that repeats it: args are the lock and
-// the number of processes, expiries and faults.
+// explorationSummary has the result of an exploration that must hold, and the command that repeats it: args are
+// the lock and the number of processes, expiries and faults.
 func (l *Lab) explorationSummary(args []string) (string, error) {
 	subject, bounds, err := parseExploration(args...)
 	if err != nil {
 		return "", err
 	}
 	r := l.exploreOnce(subject, bounds)
-	text := fmt.Sprintf("%s:\n", bounds)
-	if r.Verdict == verdict.Broken {
-		text += fmt.Sprintf("BROKEN  %s, by %s\n\n%s\n", r.Violation.Invariant, lastEvent(r.Trace), replayCommand(subject, bounds, r.Schedule, ""))
-	} else {
-		text += fmt.Sprintf("%s   %s\n        %s schedules through %s states; none breaks a promise\n\n%s\n",
-			r.Verdict, checkedPromises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),
-			commands.Make("explore", commands.Stage(subject.Name), fmt.Sprint(bounds.Actors), fmt.Sprint(max(bounds.Expiries, 0))))
+	if r.Verdict != verdict.Holds {
+		run := fmt.Sprintf("%s: %s.\n\n%s", subject.Name, bounds, describeExploration(r, subject, bounds))
+		return "", unexpectedRun{run: run, want: string(verdict.Holds), folder: sourceFolder(subject.Name)}
 	}
+	text := fmt.Sprintf("%s:\n%s   %s\n        %s schedules through %s states; none breaks a promise\n\n%s\n",
+		bounds, r.Verdict, checkedPromises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),
+		commands.Make("explore", commands.Stage(subject.Name), fmt.Sprint(bounds.Actors), fmt.Sprint(max(bounds.Expiries, 0))))
 	return markdown.Fence("text", text), nil
 }
 

@@ -17,6 +17,7 @@ import (
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/waiters"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/realredis"
@@ -170,7 +171,7 @@ func (l *Lab) playRace(race, subject string) (report.Run, error) {
 	if err != nil {
 		return report.Run{}, err
 	}
-	s, err := simulations.FindSubject(subject, subjects())
+	s, err := simulations.FindSubject(subject, append(subjects(), waiters.Subjects()...))
 	if err != nil {
 		return report.Run{}, err
 	}

@@ -31,7 +31,7 @@ const (
 )
 
 const onServer = "The races below run on the server of REDIS_URL, in real time. Races without a waiting process are " +
-	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers, explorations and the lock of exercise 4 are simulated."
+	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers and explorations are simulated."
 
 // section begins a section of a lesson.
 var section = regexp.MustCompile(`(?m)^##+ `)
@@ -61,7 +61,7 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	}
 	text, err := l.documents().Page(filepath.Join(folder, page), l.Language)
 	if err != nil {
-		return err
+		return l.showIfUnexpected(err)
 	}
 	topFolder, _, _ := strings.Cut(folder, "/")
 	for _, linked := range slices.Compact([]string{topFolder, "simulations"}) { // name files from the working folder
@@ -116,7 +116,7 @@ func (l *Lab) beyond([]string) error {
 	for i, page := range beyondPages {
 		text, err := l.documents().Page(filepath.Join("simulations", "docs", page), l.Language)
 		if err != nil {
-			return err
+			return l.showIfUnexpected(err)
 		}
 		if i > 0 {
 			fmt.Fprintln(l.Out)

@@ -3,6 +3,7 @@ package lab
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations"
@@ -10,60 +11,117 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
 // matrix prints the verdict of every race, and of every interleaving, on every stage and the locks beyond, or on
-// one lock: args are its name.
+// one lock: args are its name. It fails if a verdict is not the expected one.
 func (l *Lab) matrix(args []string) error {
-	columns := beyond.Columns()
+	m := &matrix{lab: l, columns: beyond.Columns()}
 	if args[0] != "" {
 		lock, err := simulations.FindSubject(args[0], subjects())
 		if err != nil {
 			return err
 		}
-		columns = []locks.Subject{lock}
+		m.columns = []locks.Subject{lock}
 	}
-	row := func(cells ...any) string {
-		text := drawing.Pad(21, translate.Lines(cells[0].(string)))
-		for _, cell := range cells[1:] {
-			text += drawing.Pad(7, fmt.Sprint(cell))
-		}
-		return strings.TrimRight(text, " ") + "\n"
+	m.printRaces()
+	m.printExplorations()
+	fmt.Fprintln(l.Out, "One race as a timeline:", commands.MakeExample("race"))
+	if m.changed == nil {
+		return nil
 	}
-	head := []any{"race on stage"}
+	if err := l.print("\n" + fmt.Sprintf(marksUnexpected, "`"+m.again+"`") + "\n\n" + l.howToRestore(m.changed...)); err != nil {
+		return err
+	}
+	return exitStatus(1)
+}
+
+const marksUnexpected = "^^^^^^ marks a verdict that is not the expected one, or that breaks another promise. The first of these runs: %s"
+
+// matrix is the table of make matrix while it is printed.
+type matrix struct {
+	lab     *Lab
+	columns []locks.Subject
+
+	changed []string // the folders of the locks with an unexpected verdict
+	again   string   // the command that repeats the first unexpected run
+}
+
+func (m *matrix) printRaces() {
+	var head []string
 	var runners []*simulations.Runner
-	for _, subject := range columns {
+	for _, subject := range m.columns {
 		head = append(head, commands.Stage(subject.Name))
 		runners = append(runners, simulations.NewRunner(subject))
 	}
-	fmt.Fprint(l.Out, row(head...))
-	for _, scenario := range simulations.Scenarios() {
-		cells := []any{scenario.Name}
-		for _, runner := range runners {
-			cells = append(cells, runner.Play(l.T, scenario).Verdict)
+	m.printRow("race on stage", head)
+	for _, race := range simulations.Scenarios() {
+		verdicts, marks := make([]string, len(m.columns)), make([]string, len(m.columns))
+		for i, subject := range m.columns {
+			report := runners[i].Play(m.lab.T, race)
+			verdicts[i] = string(report.Verdict)
+			if !isExpected(report, simulations.Expected(race.Name, subject.Name), race.About) {
+				marks[i] = m.mark(subject, commands.Make("race", race.Name, commands.Stage(subject.Name)))
+			}
 		}
-		fmt.Fprint(l.Out, l.colours.Verdicts(row(cells...)))
+		m.printRow(race.Name, verdicts)
+		m.printRow("", marks)
 	}
+}
+
+func (m *matrix) printExplorations() {
 	bounds := explorer.Bounds{Actors: 2, Expiries: 1}
-	verdicts, schedules, omitted, simplest := []any{"every interleaving"}, []any{"  schedules"}, "", ""
-	for _, subject := range columns {
+	n := len(m.columns)
+	verdicts, marks, schedules := make([]string, n), make([]string, n), make([]string, n)
+	omitted, simplest := "", ""
+	for i, subject := range m.columns {
 		if subject.Nodes > 1 { // its interleavings take a minute
-			verdicts, schedules = append(verdicts, ""), append(schedules, "")
 			omitted = "A quorum takes a minute: " + commands.Make("explore", subject.Name) + "\n"
 			continue
 		}
-		report := explorer.Explore(l.T, subject, bounds)
-		verdicts = append(verdicts, report.Verdict)
-		schedules = append(schedules, cmp.Or(report.Schedule, drawing.Thousands(report.Schedules)))
+		report := explorer.Explore(m.lab.T, subject, bounds)
+		verdicts[i], schedules[i] = string(report.Verdict), cmp.Or(report.Schedule, drawing.Thousands(report.Schedules))
+		if !isExpected(report, expectedOfExploration(subject), judge.OwnerOnly) {
+			marks[i] = m.mark(subject, commands.Make("explore", commands.Stage(subject.Name)))
+		}
 		if report.Verdict == verdict.Broken {
 			simplest = "The simplest violation: " + replayCommand(subject, bounds, report.Schedule, "") + "\n"
 		}
 	}
-	fmt.Fprint(l.Out, l.colours.Verdicts(row(verdicts...)), row(schedules...))
-	fmt.Fprintf(l.Out, "\nThe last two rows: %s.\n%s\n%s", bounds, omitted, simplest)
-	fmt.Fprintln(l.Out, "One race as a timeline:", commands.MakeExample("race"))
-	return nil
+	m.printRow("every interleaving", verdicts)
+	m.printRow("", marks)
+	m.printRow("  schedules", schedules)
+	fmt.Fprintf(m.lab.Out, "\nThe last two rows: %s.\n%s\n%s", bounds, omitted, simplest)
+}
+
+// expectedOfExploration is "" for the locks of the articles, which have several bugs. The others break in some
+// interleaving exactly if a pause inside Unlock breaks them.
+func expectedOfExploration(subject locks.Subject) verdict.Verdict {
+	column := slices.IndexFunc(beyond.Columns(), func(s locks.Subject) bool { return s.Name == subject.Name })
+	return simulations.Cell("gc-pause", column)
+}
+
+// mark notes that a lock has an unexpected verdict in the run of a command, and returns the text below its cell.
+func (m *matrix) mark(subject locks.Subject, command string) string {
+	if folder := sourceFolder(subject.Name); !slices.Contains(m.changed, folder) {
+		m.changed = append(m.changed, folder)
+	}
+	m.again = cmp.Or(m.again, command)
+	return "^^^^^^"
+}
+
+// printRow prints a row, unless it is empty.
+func (m *matrix) printRow(name string, cells []string) {
+	text := drawing.Pad(21, translate.Lines(name))
+	for _, cell := range cells {
+		text += drawing.Pad(7, cell)
+	}
+	text = strings.TrimRight(text, " ")
+	if text != "" {
+		fmt.Fprint(m.lab.Out, m.lab.colours.Verdicts(text+"\n"))
+	}
 }

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,14 +30,12 @@ func (l *Lab) shop(args []string) error {
 	if err != nil {
 		return err
 	}
-	outcome, explanation := verdict.Broken, "The simplest run that damages the data:"
+	explanation := "The simplest run that damages the data:"
 	if result.Failure == "" {
-		outcome = verdict.Holds
 		explanation = fmt.Sprintf("The data is right in all %s runs. This is one of them:", drawing.Thousands(result.Runs))
 	}
 	file, function, _ := strings.Cut(h.Source, ":")
-	title := translate.Text(h.Title) + translate.Text(", ") + translate.Text(s.Title)
-	return l.print(markdown.Fence("text", fmt.Sprintf("%-7s %s\n", outcome, title)) +
+	return l.print(markdown.Fence("text", cellHeading(shopVerdict(result), h, s)) +
 		"\n" + explanation + "\n\n" + markdown.Fence("text", shopcheck.Timeline(result)) +
 		remarks(s, result) +
 		fmt.Sprintf("\nTried: two buyers, %s.\n\nThe handler is %s in %s.\n", s.Bounds, function, l.path(file)))
@@ -75,19 +74,41 @@ func findCell(handler, situation string) (shopcheck.Handler, shopcheck.Situation
 	return h, s, err
 }
 
-// shopRun is the timeline of a cell: args are the handler, the situation, and optionally a schedule.
+// shopRun is the timeline of a cell: args are the handler and the situation, for a run that damages the data, or also
+// a schedule, for one that does not.
 func (l *Lab) shopRun(args []string) (string, error) {
 	h, s, err := findCell(args[0], args[1])
 	if err != nil {
 		return "", err
 	}
-	var result appcheck.Result
+	result, err := shopcheck.Explore(l.T, h, s)
+	if err != nil {
+		return "", err
+	}
+	want := verdict.Broken
 	if len(args) > 2 {
+		want = verdict.Holds
+	}
+	if got := shopVerdict(result); got != want {
+		unexpected := unexpectedRun{run: cellHeading(got, h, s) + "\n" + shopcheck.Timeline(result), want: string(want)}
+		unexpected.folder = cmp.Or(sourceFolder(h.Name), "simulations/shop")
+		return "", unexpected
+	}
+	if want == verdict.Holds {
 		result, err = shopcheck.Replay(l.T, h, s, args[2])
-	} else {
-		result, err = shopcheck.Explore(l.T, h, s)
 	}
 	return markdown.Fence("text", shopcheck.Timeline(result)), err
+}
+
+func shopVerdict(r appcheck.Result) verdict.Verdict {
+	if r.Failure != "" {
+		return verdict.Broken
+	}
+	return verdict.Holds
+}
+
+func cellHeading(v verdict.Verdict, h shopcheck.Handler, s shopcheck.Situation) string {
+	return fmt.Sprintf("%-7s %s\n", v, translate.Text(h.Title)+translate.Text(", ")+translate.Text(s.Title))
 }
 
 // shopTable says which handler keeps the data right in which situation.

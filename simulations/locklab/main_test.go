@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -13,13 +14,13 @@ import (
 
 // program builds the lab's program into a folder, with source as the recorded path of its source code. run runs it in a
 // folder, and returns its output and its exit status.
-func program(t *testing.T, folder, source string) (run func(folder string, args ...string) (output string, status int)) {
+func program(t *testing.T, folder, source string, flags ...string) (run func(folder string, args ...string) (output string, status int)) {
 	path := filepath.Join(folder, "locklab.exe")
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	// For one package, because changing the go command's -trimpath would compile all of them again.
 	flag := "-gcflags=redislocklab/simulations/sourcecode='-trimpath=" + root + "=>" + source + "'"
-	output, err := exec.Command("go", "build", flag, "-o", path, ".").CombinedOutput()
+	output, err := exec.Command("go", slices.Concat([]string{"build", flag}, flags, []string{"-o", path, "."})...).CombinedOutput()
 	require.NoError(t, err, string(output))
 	return func(folder string, args ...string) (string, int) {
 		command := exec.Command(path, args...)

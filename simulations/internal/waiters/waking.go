@@ -1,0 +1,42 @@
+package waiters
+
+import (
+	"context"
+	"time"
+)
+
+// waking is stage 3 with a release that wakes all waiters.
+type waking struct{ base }
+
+// Lock sleeps until a message arrives, and then tries again.
+func (l waking) Lock(ctx context.Context, ttl time.Duration) error {
+	subscription := l.client.Subscribe(ctx, l.key+":free")
+	defer subscription.Close()
+	// The first event confirms the subscription. The attempt after it
+	// notices a release that came too early for a message.
+	events := subscription.ChannelWithSubscriptions()
+	for {
+		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
+			return err
+		}
+		left, err := l.client.PTTL(ctx, l.key).Result()
+		if err != nil {
+			return err
+		}
+		select {
+		case <-events:
+		case <-time.After(max(left, time.Millisecond)): // after a crash
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// Unlock releases the lock, even if ctx has ended, and wakes all waiters.
+func (l waking) Unlock(ctx context.Context) error {
+	ctx = context.WithoutCancel(ctx)
+	if err := l.Locker.Unlock(ctx); err != nil { // that of stage 3
+		return err
+	}
+	return l.client.Publish(ctx, l.key+":free", "").Err()
+}

@@ -1,0 +1,111 @@
+package lab
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/articles"
+	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/internal/waiters"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/report"
+	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
+)
+
+// Readers change a stage to see what happens. The text of a page is then no longer true, so it must not be shown.
+
+// unexpectedRun is the error of a run whose verdict is not the one that a page explains.
+type unexpectedRun struct {
+	run    string // with its heading
+	want   string // the verdict
+	folder string // with the source code of the lock, from the root
+}
+
+func (u unexpectedRun) Error() string { return fmt.Sprintf("expected: %s\n\n%s", u.want, u.run) }
+
+// playAsExpected is playRace for a page. Its error is an unexpectedRun if the verdict is another one than usual.
+func (l *Lab) playAsExpected(race, lock string) (report.Run, error) {
+	run, err := l.playRace(race, lock)
+	if err != nil {
+		return run, err
+	}
+	want := simulations.Expected(run.Race, run.Lock)
+	if isExpected(run.Report, want, run.About) {
+		return run, nil
+	}
+	text := fmt.Sprintf("%s on %s: %s\n\n%s", run.Race, run.Lock, run.Verdict, run)
+	unexpected := unexpectedRun{run: text, want: string(want), folder: sourceFolder(run.Lock)}
+	if want == verdict.Broken {
+		unexpected.want += "  " + string(run.About)
+	}
+	return run, unexpected
+}
+
+// isExpected reports whether a run has the verdict want, which is "" for any. If it breaks a promise, it must be that one.
+func isExpected(r verdict.Report, want verdict.Verdict, promise judge.Invariant) bool {
+	return want == "" || r.Verdict == want && (want != verdict.Broken || r.Violation.Invariant == promise)
+}
+
+const (
+	lessonDoesNotFit = "The lesson explains another run, so it is not shown."
+	serverMayDiffer  = "The server of REDIS_URL can also be the cause. Without that variable, the races are simulated."
+	restoreWithGit   = "To restore the code, use git. This discards your changes to the lock, but keeps your exercises:"
+	restoreByCopying = "To restore the code, copy %s again from the archive of the lab, but not its exercises."
+)
+
+// showIfUnexpected prints an unexpectedRun with advice, and returns the exit status. It returns other errors as they are.
+func (l *Lab) showIfUnexpected(err error) error {
+	unexpected, ok := errors.AsType[unexpectedRun](err)
+	if !ok {
+		return err
+	}
+	text := runBlock(unexpected.run) + "\n" + markdown.Fence("text", translate.Text("Expected:")+"  "+unexpected.want+"\n")
+	text += "\n" + lessonDoesNotFit + "\n\n"
+	if l.redis != nil {
+		text += serverMayDiffer + "\n\n"
+	}
+	if err := l.print(text + l.howToRestore(unexpected.folder)); err != nil {
+		return err
+	}
+	return exitStatus(1)
+}
+
+// howToRestore says in Markdown how to undo the changes in these folders of the lab.
+func (l *Lab) howToRestore(folders ...string) string {
+	var paths []string
+	commands := ""
+	for _, folder := range folders {
+		path := l.path(folder)
+		paths = append(paths, path)
+		commands += fmt.Sprintf("git restore %q %q\n", path, ":^"+path+"/exercise*")
+	}
+	if _, err := os.Stat(filepath.Join(l.Root, ".git")); err != nil {
+		return fmt.Sprintf(restoreByCopying, strings.Join(paths, ", ")) + "\n"
+	}
+	return restoreWithGit + "\n\n" + markdown.Fence("sh", commands)
+}
+
+// sourceFolder returns the folder whose code decides the verdicts of a lock of the lab; "" for another name.
+func sourceFolder(lock string) string {
+	isIn := func(subjects []locks.Subject) bool {
+		_, err := simulations.FindSubject(lock, subjects)
+		return err == nil
+	}
+	switch {
+	case isIn(beyond.Subjects()):
+		return "simulations/beyond/" + lock
+	case isIn(articles.Subjects()):
+		return "simulations/articles"
+	case isIn(waiters.Subjects()):
+		return "stage3_lua"
+	}
+	stage, _ := simulations.FindSubject(lock, simulations.Stages())
+	return stage.Name
+}
