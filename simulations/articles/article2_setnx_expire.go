@@ -11,17 +11,20 @@ import (
 
 // setnxExpire is article 2, way 1: SETNX, then EXPIRE; the release reads the value twice, compares both
 // and sends DEL. The faults: a process that crashes between SETNX and EXPIRE leaves a lock that never
-// expires, and the release compares the value with itself, so that every process can release the lock.
+// expires, and the release compares the value with itself, because TryLock does not store it. So every
+// process can release the lock.
 type setnxExpire struct{ listing }
 
-func (l *setnxExpire) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	ctx = ignoreCancel(ctx)
-	value := rand.Text() // unique, but not stored for Unlock
-	taken, err := l.client.Do(ctx, "SETNX", l.key, value).Bool()
+// TryLock has a bug: the process can crash between the two commands.
+func (l *setnxExpire) TryLock(
+	ctx context.Context, ttl time.Duration,
+) (bool, error) {
+	ctx = context.WithoutCancel(ctx) // the original, in Java, has no context
+	taken, err := l.client.Do(ctx, "SETNX", l.key, rand.Text()).Bool()
 	if err != nil || !taken {
 		return false, err
 	}
-	err = l.client.Do(ctx, "EXPIRE", l.key, wholeSeconds(ttl)).Err()
+	err = l.client.Do(ctx, "EXPIRE", l.key, int64(ttl/time.Second)).Err()
 	return err == nil, err
 }
 

@@ -10,9 +10,9 @@ import (
 // each call to Redis prolongs the wait; there is one attempt too many; and no attempt follows the last sleep.
 type blockBudget struct{ try }
 
-// Lock reads its time limit from the deadline of ctx once, and ignores ctx after that.
+// Lock polls until the sleeps add up to the time limit of ctx.
 func (l *blockBudget) Lock(ctx context.Context, ttl time.Duration) error {
-	for left := budget(ctx); left >= 0; left -= pause {
+	for left := timeLimit(ctx); left >= 0; left -= pause {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
 			return err
 		}
@@ -21,8 +21,8 @@ func (l *blockBudget) Lock(ctx context.Context, ttl time.Duration) error {
 	return context.DeadlineExceeded
 }
 
-// budget returns the time until the deadline in whole milliseconds, and at most what a Java int can hold.
-func budget(ctx context.Context) time.Duration {
+// timeLimit returns the time until the deadline in whole milliseconds, and at most what a Java int can hold.
+func timeLimit(ctx context.Context) time.Duration {
 	const longest = math.MaxInt32 * time.Millisecond
 	if deadline, ok := ctx.Deadline(); ok {
 		return min(time.Until(deadline).Round(time.Millisecond), longest)

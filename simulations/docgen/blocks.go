@@ -32,9 +32,8 @@ func (g *Generator) blocks() map[string]Block {
 		"promises":         {Write: promises},
 
 		// Source code.
-		"code":          {Args: 1, More: true, Write: g.code},
-		"diff":          {Args: 3, More: true, Write: g.diff},
-		"function":      {Args: 2, Write: g.function},
+		"code":          {Args: 1, Write: g.code},
+		"diff":          {Args: 3, Write: g.diff},
 		"sql":           {Args: 1, More: true, Write: g.sql},
 		"package-graph": {Write: g.packageGraph},
 		"package-table": {Write: g.packageTable},

@@ -70,6 +70,21 @@ func (g *Generator) Readme(folder, language string) (string, error) {
 	return g.Page(filepath.Join(folder, "README.md"), language)
 }
 
+// What a terminal and a browser show of a page differs where the text describes a picture, or links to another page:
+//
+//	<!-- browser -->
+//	One paragraph that a terminal omits.
+//
+//	<!-- terminal
+//	Text that a browser does not show.
+//	-->
+//
+// A terminal also omits the tags that fold a part of a page.
+var (
+	browserOnly  = regexp.MustCompile(`(?m)^<!-- browser -->\n(?:.+\n)+|^</?details>.*\n`)
+	terminalOnly = regexp.MustCompile(`(?ms)^<!-- terminal\n(.*?)^-->\n`)
+)
+
 // Page returns a document with new blocks, for a terminal: without pictures. path is that of the English
 // version. language is "zh" for Chinese, and "" or "en" for English; what follows a "_" does not count.
 func (g *Generator) Page(path, language string) (string, error) {
@@ -84,5 +99,5 @@ func (g *Generator) Page(path, language string) (string, error) {
 		return "", fmt.Errorf("LAB_LANG=%.20s: there is zh, for Chinese, and en", language)
 	}
 	_, text, err := g.regenerate(path)
-	return text, err
+	return terminalOnly.ReplaceAllString(browserOnly.ReplaceAllString(text, ""), "$1"), err
 }

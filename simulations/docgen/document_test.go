@@ -26,14 +26,14 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/architecture.md":    "package-table package-graph",
 		"simulations/docs/commands.md":        "commands without-make",
 		"simulations/docs/fencing.md":         "race sql sql sql sql",
-		"simulations/docs/postgres.md":        "function",
+		"simulations/docs/postgres.md":        "code",
 		"simulations/docs/quorum.md":          "race beyond-verdicts",
 		"simulations/docs/delex.md":           "diff",
-		"stage1_setnx/README.md":              "race code race broken-races",
-		"stage2_owner_token/README.md":        "race diff diff race broken-races",
-		"stage3_lua/README.md":                "race code code race exploration-summary code broken-races",
-		"stage4_blocking/README.md":           "race code code race race code exploration-summary broken-races",
-		"stage5_renewal/README.md":            "race code race race code exploration-summary broken-races",
+		"stage1_setnx/README.md":              "code code race code race broken-races",
+		"stage2_owner_token/README.md":        "code race code code race broken-races",
+		"stage3_lua/README.md":                "code race code code race exploration-summary broken-races",
+		"stage4_blocking/README.md":           "code code race code code race code code race race exploration-summary broken-races",
+		"stage5_renewal/README.md":            "code race code code race code race code code exploration-summary broken-races",
 	}
 	for path, blocks := range want {
 		text, err := os.ReadFile(filepath.Join("../..", path))
@@ -61,7 +61,8 @@ func untestedSQL(page string) []string {
 	return looksLikeSQL.FindAllString(page, -1)
 }
 
-func TestPagesHaveOnlyTestedSQL(t *testing.T) {
+// allPages returns the paths of all Markdown files.
+func allPages(t *testing.T) []string {
 	pages, _ := filepath.Glob("../../README*.md")
 	folders, _ := filepath.Glob("../../stage*")
 	for _, folder := range append(folders, "..") {
@@ -72,7 +73,11 @@ func TestPagesHaveOnlyTestedSQL(t *testing.T) {
 			return err
 		}))
 	}
-	for _, path := range pages {
+	return pages
+}
+
+func TestPagesHaveOnlyTestedSQL(t *testing.T) {
+	for _, path := range allPages(t) {
 		page, err := os.ReadFile(path)
 		require.NoError(t, err)
 		require.Empty(t, untestedSQL(strings.ReplaceAll(string(page), "\r\n", "\n")), "%s: use a block of the kind sql", path)

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -13,25 +14,46 @@ import (
 	"redislocklab/simulations/markdown"
 )
 
-// code shows a file without comments, or a function in it ("lock.go:wait"), or only the lines of it that
-// contain the given texts.
+// code shows a script, or a function with its comments ("lock.go:wait"), exactly as written. The sources keep the
+// lines of what a lesson shows short enough for a terminal.
 func (g *Generator) code(args []string) (string, error) {
-	place := args[0]
-	code, err := excerpt.Source(g.Root, place)
+	file, function, _ := strings.Cut(args[0], ":")
+	content, err := os.ReadFile(filepath.Join(g.Root, filepath.FromSlash(file)))
 	if err != nil {
 		return "", err
 	}
-	code, missing := excerpt.Select(code, texts(args[1:]))
-	if len(missing) > 0 {
-		return "", fmt.Errorf("no line of %s has %q", place, missing)
+	source := strings.ReplaceAll(strings.TrimPrefix(string(content), "\uFEFF"), "\r\n", "\n")
+	if function == "" {
+		return markdown.Fence(strings.TrimPrefix(filepath.Ext(file), "."), strings.TrimRight(source, "\n")+"\n"), nil
 	}
-	file, _, _ := strings.Cut(place, ":")
-	return markdown.FoldCode(markdown.Fence(strings.TrimPrefix(filepath.Ext(file), "."), strings.Join(code, ""))), nil
+	code, err := functionIn(file, source, function)
+	return markdown.Fence("go", code+"\n"), err
 }
 
-// diff shows the changes of a function between two files or folders, or only the lines with the given texts.
+// functionIn returns the text of a function and of its doc comment.
+func functionIn(file, source, name string) (string, error) {
+	set := token.NewFileSet()
+	parsed, err := parser.ParseFile(set, file, source, parser.ParseComments|parser.SkipObjectResolution)
+	if err != nil {
+		return "", err
+	}
+	for _, decl := range parsed.Decls {
+		f, ok := decl.(*ast.FuncDecl)
+		if !ok || f.Name.Name != name {
+			continue
+		}
+		start := f.Pos()
+		if f.Doc != nil {
+			start = f.Doc.Pos()
+		}
+		return source[set.Position(start).Offset:set.Position(f.End()).Offset], nil
+	}
+	return "", fmt.Errorf("%s has no function %s", file, name)
+}
+
+// diff shows the changes of a function between two files or folders.
 func (g *Generator) diff(args []string) (string, error) {
-	diff, err := excerpt.DiffFunction(filepath.Join(g.Root, args[0]), filepath.Join(g.Root, args[1]), args[2], texts(args[3:]))
+	diff, err := excerpt.DiffFunction(filepath.Join(g.Root, args[0]), filepath.Join(g.Root, args[1]), args[2], nil)
 	if err != nil {
 		return "", err
 	}
@@ -73,12 +95,4 @@ func stringConstant(file, name string) (string, error) {
 		}
 	}
 	return "", fmt.Errorf("%s has no string constant %s", file, name)
-}
-
-// texts splits the last arguments of a block at each slash: "/ for { / select".
-func texts(words []string) []string {
-	if len(words) == 0 {
-		return nil
-	}
-	return strings.Split(strings.TrimPrefix(strings.Join(words, " "), "/ "), " / ")
 }

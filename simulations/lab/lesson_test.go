@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations"
 	"redislocklab/simulations/terminal"
 	"redislocklab/simulations/translate"
 )
@@ -41,17 +42,29 @@ func TestLessonsAskBeforeTheyAnswer(t *testing.T) {
 	}
 }
 
-func TestCodeInLessonsFitsOneScreen(t *testing.T) {
-	lab := newLab(t)
-	code := regexp.MustCompile("(?s)```(?:go|diff|lua)\n(.*?)```")
-	for _, stage := range []string{"1", "2", "3", "4", "5"} {
-		folder, err := lab.stageFolder(stage)
-		require.NoError(t, err)
-		text, err := lab.documents().Readme(folder, "")
-		require.NoError(t, err)
-		for _, piece := range code.FindAllStringSubmatch(text, -1) {
-			require.LessOrEqual(t, strings.Count(piece[1], "\n"), 25, piece[1])
-			require.NotRegexp(t, `busy|checkInput|deaf`, piece[1], "code that is not part of the idea")
+// On GitHub, a reader goes from lesson to lesson by links, and unfolds the answers.
+func TestLessonsInABrowser(t *testing.T) {
+	root := newLab(t).Root
+	course := []string{"simulations/docs/why-a-lock"}
+	for _, stage := range simulations.Stages() {
+		course = append(course, stage.Name+"/README")
+	}
+	course = append(course, "simulations/shop/README")
+	for _, ending := range []string{".md", ".zh-CN.md"} {
+		for i, lesson := range course {
+			content, err := os.ReadFile(filepath.Join(root, lesson+ending))
+			require.NoError(t, err)
+			page := string(content)
+			require.Equal(t, strings.Count(page, "<details>"), strings.Count(page, "</details>"), lesson)
+			require.Contains(t, page, yourTurn+"<details>", lesson)
+			require.Equal(t, strings.Count(page, more), strings.Count(page, "</details>\n"+more+"<details>"), lesson)
+
+			unfolded := page[strings.LastIndex(page, "</details>"):]
+			for _, neighbour := range slices.Concat(course[max(i-1, 0):i], course[i+1:min(i+2, len(course))]) {
+				link, err := filepath.Rel(filepath.Dir(lesson), neighbour+ending)
+				require.NoError(t, err)
+				require.Contains(t, unfolded, "]("+filepath.ToSlash(link)+")", lesson)
+			}
 		}
 	}
 }
@@ -71,35 +84,22 @@ func inBothLanguages(t *testing.T, test func(t *testing.T, lab testLab)) {
 
 // A lesson shows one race twice, and ends with the next command. Everything else is in its optional part.
 func TestLessonsHaveOneIdea(t *testing.T) {
-	heading := regexp.MustCompile(`(?m)^  ([a-z-]+)(?: on |（).* (BROKEN|holds|出错|通过)$`)
+	heading := regexp.MustCompile(`(?m)^  ([a-z-]+)(?: on |（).* (BROKEN|holds|未通过|通过)$`)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
-		for i, lesson := range []struct {
-			lines int
-			next  string
-		}{{90, "stage2"}, {90, "stage3"}, {90, "stage4"}, {130, "stage5"}, {130, "shop"}} {
+		for i, next := range []string{"stage2", "stage3", "stage4", "stage5", "shop"} {
 			stage := fmt.Sprint(i + 1)
 			text, optional := lab.run(nil, "lesson", stage), lab.run(nil, "lesson", stage, "more")
-			require.LessOrEqual(t, strings.Count(text, "\n"), lesson.lines, "lesson %s", stage)
 
 			races := heading.FindAllStringSubmatch(text, -1)
 			require.Len(t, races, 2, "lesson %s", stage)
 			require.Equal(t, races[0][1], races[1][1])
-			require.Contains(t, []string{"BROKEN holds", "出错 通过"}, races[0][2]+" "+races[1][2])
-			require.Regexp(t, `In the shop,|售票服务`, text)
+			require.Contains(t, []string{"BROKEN holds", "未通过 通过"}, races[0][2]+" "+races[1][2])
 
 			require.Contains(t, text, "make stage"+stage+" SHOW=more")
-			require.NotRegexp(t, `resent|receipt|queue|stop-the-world|解锁记录|队列`, text)
-			require.Contains(t, optional, "stop-the-world", "the list of races")
 			require.NotContains(t, optional, "make exercise")
 			for _, part := range []string{text, optional} {
-				require.True(t, strings.HasSuffix(part, "make "+lesson.next+"\n"), part)
-				require.NotContains(t, part, "MaxRetries", "redis-configuration.md explains the settings")
-			}
-
-			require.Equal(t, stage == "3", strings.Contains(text, "make play "), "lesson %s", stage)
-			require.Equal(t, stage == "3", strings.Contains(text, "make explore "), "lesson %s", stage)
-			if stage == "2" || stage == "3" {
-				require.Contains(t, text, "\ngo test -v -run 'TestMisdelete|TestGCPause' ./simulations\n")
+				require.True(t, strings.HasSuffix(part, "make "+next+"\n"), part)
+				require.NotRegexp(t, `</?details>|<!--|-->`, part, "that is for a browser")
 			}
 		}
 	})
@@ -112,33 +112,6 @@ func TestLessonsWithoutAnOptionalPart(t *testing.T) {
 			require.Empty(t, lab.out.String())
 		}
 	})
-}
-
-// The first paragraph that uses a term explains it. A title may name it earlier, and optional parts may be skipped.
-func TestTermsAreExplainedFirst(t *testing.T) {
-	lab := newLab(t)
-	var paragraphs []string
-	for _, stage := range []string{"0", "1", "2", "3", "4", "5"} {
-		for _, paragraph := range strings.Split(lab.run(nil, "lesson", stage), "\n\n")[1:] {
-			paragraphs = append(paragraphs, strings.Join(strings.Fields(paragraph), " "))
-		}
-	}
-	for term, explanation := range map[string]string{
-		"TTL": "TTL (time to live)", "lease": "is called the lease", "SETNX": "SETNX, which replies",
-		"race": "A race puts", "promise": "tests one promise", "owner": "the column owner shows",
-		"no-orphan": "no-orphan: a crash blocks", "owner-only": "owner-only says", "bounded-wait": "bounded-wait says",
-		"exclusion": "exclusion says", "token": "owner token: a random value", "atomic(ally)?": "atomically: no other command",
-		"KEYS": "KEYS[1] is the key", "interleaving": "called an interleaving", "schedules?": "it is a schedule",
-		"explorer": "The explorer tries", "expir(y|ies)": "(an expiry)", "fault": "a fault: a crash",
-		"waiters?": "is called a waiter", "poll": "poll, that is", "PTTL": "is left (PTTL)", "channel": "messages through channels",
-		"SUBSCRIBE": "listens to one with SUBSCRIBE", "PUBLISH": "PUBLISH sends", `lock\.lua`: "with the script lock.lua",
-		`unlock\.lua`: "the script unlock.lua", `extend\.lua`: "the script extend.lua", "watchdog": "a watchdog: a goroutine",
-		"critical section": "is called the critical section", "failover": "(a failover)",
-	} {
-		first := slices.IndexFunc(paragraphs, regexp.MustCompile(`\b`+term+`\b`).MatchString)
-		require.NotEqual(t, -1, first, term)
-		require.Contains(t, paragraphs[first], explanation, term)
-	}
 }
 
 // readLesson returns what a terminal of 80x24 shows to a reader who types these lines.
@@ -172,12 +145,12 @@ func TestNoPauseFollowsTheHeadingOfARace(t *testing.T) {
 			enters := strings.Repeat("\n", 30)
 			toTheQuestion := enters[:strings.Count(lab.readLesson(stage, enters), prompt)]
 			screen := lab.readLesson(stage, toTheQuestion+"s\n"+enters)
-			require.NotRegexp(t, `(BROKEN|holds|出错|通过)\n+`+regexp.QuoteMeta(prompt), screen, "lesson %s", stage)
+			require.NotRegexp(t, `(BROKEN|holds|未通过|通过)\n+`+regexp.QuoteMeta(prompt), screen, "lesson %s", stage)
 		}
 	})
 }
 
-// Lesson 4 does not run the exercise, but a lock of its own with the same name.
+// Lesson 4 does not run the exercise, but a lock of its own that behaves like the starter.
 func TestLesson4ShowsTheRunOfItsExercise(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")

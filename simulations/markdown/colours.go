@@ -74,8 +74,10 @@ func (c Colours) code(line, fence string) string {
 		return c.with(green, line)
 	case fence == "```diff":
 		return c.with(dim, line)
+	case fence == "```go", fence == "```lua":
+		return line
 	}
-	if at := strings.Index(line, "<-"); at >= 0 && fence == "```text" { // in Go, it is a channel
+	if at := strings.Index(line, "<-"); at >= 0 && fence == "```text" {
 		return line[:at] + c.with(red, line[at:])
 	}
 	return c.Verdicts(line)

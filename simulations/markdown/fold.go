@@ -35,7 +35,10 @@ func foldLine(line string, n int) string {
 		return line
 	}
 	indent := len(line[n:]) - len(strings.TrimLeft(line[n:], " "))
-	at := strings.LastIndex(line[:width], " ")
+	at := strings.LastIndex(line[:width], ", ") + 1 // Go inserts no semicolon after a comma
+	if at <= n+indent+4 {
+		at = strings.LastIndex(line[:width], " ")
+	}
 	if at <= n+indent+4 { // the line begins with one long word
 		return line
 	}

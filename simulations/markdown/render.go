@@ -58,7 +58,7 @@ func Render(markdown string, c Colours) string {
 			if fence == "```text" {
 				line = translate.Lines(line)
 			}
-			line = "  " + c.code(line, fence)
+			line = "  " + c.code(expandTabs(line), fence)
 		case strings.HasPrefix(line, "|"):
 			rows = append(rows, plainText(line))
 			continue

@@ -8,8 +8,11 @@ import (
 	"redislocklab/simulations/beyond/fenced"
 )
 
-// SellWithConditionalUpdate lets the database check and change the stock in one step. It needs no lock.
-func SellWithConditionalUpdate(ctx context.Context, db GuardedDB, order Order) error {
+// SellWithConditionalUpdate lets the database check and change the stock in
+// one step. It needs no lock.
+func SellWithConditionalUpdate(
+	ctx context.Context, db GuardedDB, order Order,
+) error {
 	return db.Transaction(ctx, func(tx GuardedTx) error {
 		ok, err := tx.DecrementStock(ctx)
 		if err != nil {

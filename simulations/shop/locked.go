@@ -35,8 +35,11 @@ func SellWithLock(ctx context.Context, client *redis.Client, db DB, order Order)
 	return Sell(ctx, db, order)
 }
 
-// SellWithWatchdog uses the lock of stage 5. It is correct while the watchdog keeps the lease.
-func SellWithWatchdog(ctx context.Context, client *redis.Client, db DB, order Order) error {
+// SellWithWatchdog uses the lock of stage 5. It is correct while the
+// watchdog keeps the lease.
+func SellWithWatchdog(
+	ctx context.Context, client *redis.Client, db DB, order Order,
+) error {
 	lock := renewal.New(client, "stock")
 	if err := lock.Lock(ctx, ttl); err != nil {
 		return err
