@@ -5,7 +5,7 @@ import (
 	"redislocklab/simulations/translate"
 )
 
-// Replies stay as they are: "free", "held", "A's", "nil".
+// Raw replies stay as they are: "free", "held", "A's", "nil".
 var _ = translate.Add(translate.Table{
 	"%s expires":      "$1 过期",
 	"(%d more steps)": "（省略 $1 步）",

@@ -60,7 +60,7 @@ func commandWords(c trace.Command) []string {
 
 // WithKey describes the command of an event with its key: "SET lock:{order} NX PX 10s".
 func WithKey(e trace.Event) string {
-	c := e.Command
+	c := explained(e).Command
 	words, key := commandWords(c), 0 // among the arguments
 	if isScript(c) {
 		key = 2 // after the script and the number of keys

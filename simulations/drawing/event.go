@@ -3,14 +3,15 @@ package drawing
 import (
 	"cmp"
 
+	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
 )
 
-// Words describes an event as a timeline does: "GET -> A's". It is in the language of the output, like Action.
+// Words describes an event as a timeline does: "GET -> A's token". It is in the language of the output, like Action.
 func Words(e trace.Event) string {
 	text := symbol(e) + Action(e)
-	if result := result(e); result != "" {
+	if result := explainedResult(e); result != "" {
 		return text + " -> " + plain(result)
 	}
 	return text
@@ -23,7 +24,15 @@ func Deed(e trace.Event) string { return symbol(e) + Action(e) }
 
 // Action describes an event without its result: "GET". It is empty if the note beside the lanes says
 // everything.
-func Action(e trace.Event) string { return translate.Text(action(e)) }
+func Action(e trace.Event) string { return rawAction(explained(e)) }
+
+func rawAction(e trace.Event) string { return translate.Text(action(e)) }
+
+// explained returns the event with the meaning of its reply, if that is known.
+func explained(e trace.Event) trace.Event {
+	e, _ = meaning.Explain(e)
+	return e
+}
 
 func action(e trace.Event) string {
 	switch e.Kind {

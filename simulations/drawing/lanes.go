@@ -15,45 +15,103 @@ import (
 // columns is how wide a timeline can be: a terminal, without the indent of a code block.
 const columns = 78
 
+// laneWidths has the width of a lane for each number of lanes. It leaves room for any note.
+var laneWidths = map[int]int{1: widestLane, 2: widestLane, 3: 16, 4: 11}
+
+const (
+	widestLane   = 26
+	clockColumns = 7
+	ownerColumns = 4
+)
+
 // Lanes draws the trace as a table: the clock, one lane for each process that appears, and the actual
 // owner of the lock. The processes in also have a lane in any case.
 func Lanes(tr trace.Trace, also ...string) string {
-	names := slices.Compact(slices.Sorted(slices.Values(append(also, Actors(tr)...))))
-	width := map[int]int{1: 26, 2: 26, 3: 16, 4: 11}[len(names)]
-	var out strings.Builder
-	line := func(clock string, cells []string, owner, note string) {
-		row := strings.Repeat(" ", max(0, 7-Width(clock))) + clock + " "
-		for _, cell := range cells {
-			row += Pad(width, cell) + " "
-		}
-		row += Pad(min(4, columns-Width(row+" "+note)), owner) + " " + note // a long note is closer to the owner
-		out.WriteString(strings.TrimRight(row, " ") + "\n")
+	t := newTable(slices.Compact(slices.Sorted(slices.Values(append(also, Actors(tr)...)))))
+	t.spreads = true
+	spare := columns - clockColumns - t.span(0, len(t.names)) - len("  ") - len("owner")
+	longestNote := 0
+	for _, e := range tr {
+		longestNote = max(longestNote, Width(note(e)))
 	}
-	line(translate.Text("clock"), names, translate.Text("owner"), "")
-	for _, step := range Steps(tr) {
-		clock, owner := trace.Seconds(step.At), cmp.Or(step.Owner, "-")
-		if step.Actor == "" && step.Action != "" { // an event of a server, or of several processes, is written across the lanes
-			across := max(1, len(names)*(width+1)-1)
-			line(clock, []string{Pad(across, "* "+step.Action)}, owner, note(step.Event))
-			continue
-		}
-		cells, at := make([]string, len(names)), 0
-		var rest []string
-		for i, name := range names {
-			cells[i] = symbols[step.DoingOf(name)]
-			if name == step.Actor {
-				at, rest = i, Wrap(step.symbol+step.Action, step.Result, width)
-				cells[i] = rest[0]
+	t.extra = max(0, min(spare-longestNote, widestLane-t.width))
+	return t.draw(Steps(tr))
+}
+
+// RawLanes is Lanes for programs: it draws RawSteps, and each text stays in its lane.
+func RawLanes(tr trace.Trace) string { return newTable(Actors(tr)).draw(RawSteps(tr)) }
+
+// table is the layout of the lanes.
+type table struct {
+	names   []string
+	width   int  // of a lane
+	extra   int  // how much wider the last lane is
+	spreads bool // a long text continues in the empty lanes to its right
+}
+
+func newTable(names []string) table { return table{names: names, width: laneWidths[len(names)]} }
+
+// span is the width of the lanes from first up to end, with the spaces between them.
+func (t table) span(first, end int) int {
+	width := (end-first)*(t.width+1) - 1
+	if end == len(t.names) {
+		width += t.extra
+	}
+	return width
+}
+
+func (t table) draw(steps []Step) string {
+	var out strings.Builder
+	out.WriteString(t.line(translate.Text("clock"), t.names, translate.Text("owner"), ""))
+	for _, step := range steps {
+		for i, cells := range t.cells(step) {
+			if i == 0 {
+				out.WriteString(t.line(trace.Seconds(step.At), cells, cmp.Or(step.Owner, "-"), note(step.Event)))
+			} else {
+				out.WriteString(t.line("", cells, "", ""))
 			}
-		}
-		line(clock, cells, owner, note(step.Event))
-		for i := 1; i < len(rest); i++ {
-			clear(cells)
-			cells[at] = rest[i]
-			line("", cells, "", "")
 		}
 	}
 	return out.String()
+}
+
+// cells returns what the lanes contain in each line of a step.
+func (t table) cells(step Step) [][]string {
+	if step.Actor == "" && step.Action != "" { // an event of a server, or of several processes, is written across the lanes
+		return [][]string{{"* " + step.Action}}
+	}
+	first := make([]string, len(t.names))
+	for i, name := range t.names {
+		first[i] = symbols[step.DoingOf(name)]
+	}
+	lines, at := [][]string{first}, slices.Index(t.names, step.Actor)
+	if at < 0 {
+		return lines
+	}
+	end := at + 1
+	for t.spreads && end < len(first) && first[end] == "" {
+		end++
+	}
+	for i, text := range Wrap(step.symbol+step.Action, step.Result, t.span(at, end)) {
+		if i > 0 {
+			lines = append(lines, make([]string, len(t.names)))
+		}
+		lines[i][at] = text
+	}
+	return lines
+}
+
+func (t table) line(clock string, cells []string, owner, note string) string {
+	lanes := ""
+	for i, cell := range cells {
+		lanes = Pad(i*(t.width+1), lanes) + cell
+	}
+	row := strings.Repeat(" ", max(0, clockColumns-Width(clock))) + clock + " "
+	if len(cells) > 0 {
+		row += Pad(t.span(0, len(t.names)), lanes) + " "
+	}
+	row += Pad(min(ownerColumns, columns-Width(row+" "+note)), owner) + " " + note // a long note is closer to the owner
+	return strings.TrimRight(row, " ") + "\n"
 }
 
 // symbols are drawn in a lane while its process has no event.

@@ -30,9 +30,9 @@ func repetitions(events []visibleEvent, i, limit int) (size, times int) {
 // visibleEvent is what a reader sees of an event, without its time. Events that repeat are equal.
 type visibleEvent struct{ process, action, result, owner, note string }
 
-func visible(tr trace.Trace, describe func(trace.Event) string) (events []visibleEvent) {
+func visible(tr trace.Trace, describe wording) (events []visibleEvent) {
 	for _, e := range tr {
-		event := visibleEvent{e.Actor, symbol(e) + describe(e), result(e), e.Owner, note(e)}
+		event := visibleEvent{e.Actor, symbol(e) + describe.action(e), describe.result(e), e.Owner, note(e)}
 		if isRemainingLease(e) {
 			event.result = "the remaining lease"
 		}

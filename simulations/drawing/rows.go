@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
 )
@@ -15,7 +16,7 @@ const maxRows = 80
 // Rows draws the run of an application in that many columns: one row for each step, with its keys, values and source
 // line. Each process has its own indentation. Lanes would be too narrow for the keys.
 func Rows(tr trace.Trace, columns int) string {
-	steps := stepsWith(tr, actionWithArguments)
+	steps := stepsWith(tr, wording{actionWithArguments, explainedResult})
 	if omitted := len(steps) - maxRows; omitted > 1 {
 		gap := Step{Action: translate.Text(fmt.Sprintf("(%d more steps)", omitted))}
 		gap.At = steps[maxRows/2].At
@@ -42,15 +43,18 @@ func Rows(tr trace.Trace, columns int) string {
 	return out.String()
 }
 
-// actionWithArguments is Action with the keys and values of a command.
-func actionWithArguments(e trace.Event) string {
+// actionWithArguments is Action with the keys and values of a command. The token in the SET of a lock says nothing new.
+func actionWithArguments(raw trace.Event) string {
+	e, known := meaning.Explain(raw)
 	switch {
+	case known && e.Command.Name == "set":
+		return WithKey(raw)
 	case isScript(e.Command) && !strings.HasSuffix(e.Command.Script, ".lua") && e.Call != "":
 		return e.Call + ": " + commandWithArguments(e.Command) // only its sender tells what it does
 	case e.Command.Name != "":
 		return commandWithArguments(e.Command)
 	}
-	return Action(e)
+	return Action(raw)
 }
 
 func commandWithArguments(c trace.Command) string {

@@ -21,7 +21,7 @@ func SourceLines(tr trace.Trace) string {
 		case e.Kind == trace.Entered:
 			last, before = trace.Event{}, trace.Event{}
 		case e.Source != "" && e.Source != last.Source:
-			last, before = e, last
+			last, before = explained(e), last
 		}
 	}
 	switch {

@@ -12,7 +12,7 @@ import (
 type Step struct {
 	trace.Event        // its Against counts steps, not events
 	Action      string // what happened: "GET"; "" if a note beside the lanes says that
-	Result      string // what came back: "A's"; "" if nothing did
+	Result      string // what came back: "A's token"; "" if nothing did
 	Repeated    int    // how many events like the step before it this step stands for; 0: it is one event, or a Group
 	Group       Group  // the steps before it whose repetitions this step stands for; zero: there are none
 
@@ -32,14 +32,21 @@ type Group struct {
 
 // Steps are the events of a trace as they are drawn. Events that repeat, alone or in groups, as those of a waiter that
 // polls, are drawn once. One more step stands for all repetitions.
-func Steps(tr trace.Trace) []Step { return stepsWith(tr, Action) }
+func Steps(tr trace.Trace) []Step { return stepsWith(tr, wording{Action, explainedResult}) }
 
-// stepsWith is Steps with another description of each action.
-func stepsWith(tr trace.Trace, describe func(trace.Event) string) (steps []Step) {
+// RawSteps is Steps for programs: it has the commands and replies as they were sent, and not their meaning.
+func RawSteps(tr trace.Trace) []Step { return stepsWith(tr, wording{rawAction, result}) }
+
+// wording describes the two parts of an event.
+type wording struct{ action, result func(trace.Event) string }
+
+func explainedResult(e trace.Event) string { return result(explained(e)) }
+
+func stepsWith(tr trace.Trace, describe wording) (steps []Step) {
 	nth := make([]int, 1, len(tr)+1) // the step of each event, both counted from 1
 	events, single := visible(tr, describe), 0
 	for i := 0; i < len(tr); {
-		step, count := Step{Event: tr[i], Action: plain(describe(tr[i])), Result: plain(result(tr[i])), symbol: symbol(tr[i])}, 1
+		step, count := Step{Event: tr[i], Action: plain(describe.action(tr[i])), Result: plain(describe.result(tr[i])), symbol: symbol(tr[i])}, 1
 		single++ // steps since the last repetition
 		if size, times := repetitions(events, i, min(single-1, maxGroup)); times > 0 {
 			step, count, single = repeated(tr[i:i+size], times), size*times, 0

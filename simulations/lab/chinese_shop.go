@@ -10,7 +10,6 @@ var _ = translate.Add(translate.Table{
 	"Tried: two buyers, %s.":                                 "穷举范围：两个买家，$1。",
 	"The handler is %s in %s.":                               "代码是 $2 里的 $1。",
 
-	lockReplies:   "lock.lua 加锁成功时返回 0，否则返回需要等待的毫秒数。如果有第二个数字，它是 fencing token。",
 	breaksAnyway:  "即使没有暂停或故障，这种写法也会让数据出错。",
 	unaffected:    "这种写法在 Redis 里没有会受这种暂停或故障影响的数据。",
 	slowIsNoPause: "这里没有注入进程暂停，是业务本身的耗时超过了租约。",

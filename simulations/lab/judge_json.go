@@ -116,8 +116,8 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 		violation.Consequence, violation.Solution = f.Consequence(), c.Solution(f)
 		result.Consequence = cmp.Or(result.Consequence, violation.Consequence)
 		if f.Run != nil {
-			violation.Schedule, violation.Timeline = f.Run.Schedule, drawing.Lanes(f.Run.Trace)
-			for _, step := range drawing.Steps(f.Run.Trace) {
+			violation.Schedule, violation.Timeline = f.Run.Schedule, drawing.RawLanes(f.Run.Trace)
+			for _, step := range drawing.RawSteps(f.Run.Trace) {
 				action := cmp.Or(step.Action, withoutProcess[step.Kind])
 				violation.Events = append(violation.Events, jsonEvent{
 					Seconds: step.At.Seconds(), Process: step.Actor, Action: action, Result: step.Result, Owner: step.Owner,

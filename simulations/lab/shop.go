@@ -3,7 +3,6 @@ package lab
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
@@ -11,7 +10,6 @@ import (
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
@@ -42,17 +40,13 @@ func (l *Lab) shop(args []string) error {
 }
 
 const (
-	lockReplies   = "lock.lua replies 0 if it has acquired the lock, and otherwise the milliseconds to wait. A second number is the fencing token."
 	breaksAnyway  = "This handler needs no pause or fault to damage the data."
 	unaffected    = "This handler has nothing in Redis that the pause or fault could affect."
 	slowIsNoPause = "No expiry is injected here: the work itself takes longer than a lease."
 )
 
-// remarks explains the replies of the lock, and a run that lacks the pause or the fault of its situation.
+// remarks explains a run that lacks the pause or the fault of its situation.
 func remarks(s shopcheck.Situation, r appcheck.Result) (text string) {
-	if slices.ContainsFunc(r.Trace, func(e trace.Event) bool { return e.Command.Script == "lock.lua" }) {
-		text = "\n" + lockReplies + "\n"
-	}
 	undisturbed := s.Bounds.Expiries+s.Bounds.Faults > 0 && r.Schedule == strings.ToUpper(r.Schedule)
 	switch {
 	case undisturbed && r.Failure != "":

@@ -1,0 +1,79 @@
+// Package meaning says what a reply means to a lock: "acquired" instead of "0". It does so only if the meaning is certain:
+// for the lab's own scripts (scripts.go), and for commands that Redis itself defines, on the key of a lock.
+package meaning
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/translate"
+)
+
+const (
+	acquired = "acquired"
+	busy     = "busy"
+	renewed  = "renewed"
+	released = "released"
+	notOurs  = "not ours"
+)
+
+// Explain returns the event as a reader sees it, in the language of the output: its script has a name, its command lacks
+// options that do not matter, and its reply is the meaning. known is false if the event is returned as it is.
+func Explain(e trace.Event) (explained trace.Event, known bool) {
+	c, meaning := &e.Command, ""
+	own := e.Actor + "'s"
+	script, isScript := scriptOf(*c)
+	switch {
+	case isScript:
+		c.Script, meaning = script.name, script.meaning(c.Reply.Text)
+	case c.Name == "publish" && c.Reply.Text == "1":
+		meaning = "1 receiver"
+	case len(c.Args) == 0 || !lockKey.MatchString(c.Args[0]):
+		return e, false
+	case c.Name == "set" && hasOption(*c, "NX"):
+		meaning = explainSet(c, own)
+	case c.Name == "get" && tokenLabel.MatchString(c.Reply.Text):
+		meaning = c.Reply.Text + " token"
+	case c.Name == "delex" && len(c.Args) == 3 && strings.EqualFold(c.Args[1], "IFEQ") && c.Args[2] == own:
+		meaning = oneOrZero(released, notOurs)(c.Reply.Text)
+	default:
+		return e, false
+	}
+	if answered := e.Kind == trace.Carried || e.Kind == trace.Published; answered && !c.Reply.Error && meaning != "" {
+		c.Reply = trace.Reply{Text: translate.Text(meaning)}
+	}
+	return e, true
+}
+
+var (
+	lockKey    = regexp.MustCompile(`^lock:\{[^{}]*\}$`) // SET NX on another key may have another purpose
+	tokenLabel = regexp.MustCompile(`^[A-Z]'s$`)
+)
+
+// explainSet simplifies a SET with NX, and returns the meaning of its reply. The option GET matters only if it finds a
+// token of the process itself. That token may be an earlier one, so the reply does not tell whether the lock is acquired.
+func explainSet(c *trace.Command, own string) (meaning string) {
+	gets := hasOption(*c, "GET")
+	if gets && c.Reply.Text == own {
+		return own + " token"
+	}
+	options := slices.DeleteFunc(slices.Clone(c.Args[2:]), func(option string) bool {
+		return strings.EqualFold(option, "NX") || strings.EqualFold(option, "GET")
+	})
+	c.Args = slices.Concat(c.Args[:2], []string{"NX"}, options)
+	isNil := c.Reply.Nil || c.Reply.Text == "nil"
+	switch {
+	case gets && isNil, !gets && c.Reply.Text == "OK":
+		return acquired
+	case gets, isNil:
+		return busy
+	}
+	return ""
+}
+
+// hasOption reports whether a SET has an option after its key and value.
+func hasOption(c trace.Command, name string) bool {
+	return len(c.Args) > 2 && slices.ContainsFunc(c.Args[2:], func(option string) bool { return strings.EqualFold(option, name) })
+}
