@@ -16,7 +16,7 @@ var roles = []struct{ name, packages string }{
 	{"servers and clock", "embedded internal/lacks realredis clienthook bubble bubble/sync internal/stall"},
 	{"more locks", "articles beyond beyond/fenced beyond/native beyond/quorum internal/waiters toy"},
 	{"course and commands", "locklab lab commands workshop game"},
-	{"output and documents", "drawing picture report markdown terminal internal/printable translate docgen excerpt"},
+	{"output and documents", "drawing picture report markdown terminal internal/meaning internal/printable translate docgen excerpt"},
 	{"utilities", "token stacktrace cputime sourcecode internal/apicheck internal/maven"},
 }
 

@@ -23,13 +23,13 @@ func TestTimelinesOfTheDelays(t *testing.T) {
 		schedule string
 		events   []string // in this order, among others
 	}{
-		{3, "AlxA", []string{"0s A TryLock: no reply", "0s A late request arrives", "0s A SET NX PX 10s GET -> A's"}},
-		{4, "AlAAAx", []string{"0s A lock.lua -> delayed", "0s A unlock.lua -> 1", "0s A late request arrives", "0s A lock.lua -> 0"}},
-		{4, "AAAlAcx", []string{"0s A unlock.lua -> delayed", "0s A crashes", "0s A unlock.lua -> 1"}},
-		{4, "AoBBt", []string{"0s A lock.lua -> 0", "0s A : reply lost", "5s A : read timeout"}},
-		{5, "ABBtAzt", []string{"3.333s A extend.lua -> 1", "3.333s A : reply delayed", "7.333s A : reply arrives"}},
-		{5, "AAz", []string{"3.333s A extend.lua -> 1", "3.333s A : reply delayed"}},
-		{4, "ABuAA", []string{"0s B SUBSCRIBE -> delayed", "0s A unlock.lua -> 1", "0.01s B SUBSCRIBE"}},
+		{3, "AlxA", []string{"0s A TryLock: no reply", "0s A late request arrives", "0s A SET NX PX 10s GET -> A's token"}},
+		{4, "AlAAAx", []string{"0s A lock.lua -> delayed", "0s A unlock.lua -> released", "0s A late request arrives", "0s A lock.lua -> acquired"}},
+		{4, "AAAlAcx", []string{"0s A unlock.lua -> delayed", "0s A crashes", "0s A unlock.lua -> released"}},
+		{4, "AoBBt", []string{"0s A lock.lua -> acquired", "0s A : reply lost", "5s A : read timeout"}},
+		{5, "ABBtAzt", []string{"3.333s A extend.lua -> renewed", "3.333s A : reply delayed", "7.333s A : reply arrives"}},
+		{5, "AAz", []string{"3.333s A extend.lua -> renewed", "3.333s A : reply delayed"}},
+		{4, "ABuAA", []string{"0s B SUBSCRIBE -> delayed", "0s A unlock.lua -> released", "0.01s B SUBSCRIBE"}},
 	} {
 		report := Replay(t, simulations.Stages()[test.stage-1], Bounds{}, test.schedule)
 		require.NotEqual(t, verdict.Broken, report.Verdict, "%s\n%s", test.schedule, report)

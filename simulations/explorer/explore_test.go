@@ -152,7 +152,7 @@ func TestReplayRenewsDuringTheWork(t *testing.T) {
 			events = append(events, drawing.Words(e))
 		}
 	}
-	require.Equal(t, "lock.lua -> 0, | working, extend.lua -> 1, write accepted, unlock.lua -> 1, PUBLISH -> 1", strings.Join(events, ", "))
+	require.Equal(t, "lock.lua -> acquired, | working, extend.lua -> renewed, write accepted, unlock.lua -> released, PUBLISH -> 1 receiver", strings.Join(events, ", "))
 }
 
 // A waiter is paused after a reply that says how long the lease lasts. It must sleep from the time of its

@@ -63,7 +63,7 @@ func TestRaceBetweenTwoLines(t *testing.T) {
 owner, err := l.client.Get(ctx, key(l.name)).Result() [A GET]
 A> paused before DEL
 > the lease ends
-B> SET NX PX 10s GET
+B> SET NX PX 10s
 B> working
 A> resumes
 if errors.Is(err, redis.Nil) { // the key is gone

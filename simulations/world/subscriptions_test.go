@@ -53,19 +53,19 @@ func TestSubscriptionsAreDrawn(t *testing.T) {
 		"channel": {subscriber(toKey, nil), `
 0s SUBSCRIBE A
 1s a script -> 1 -
-1s PUBLISH -> 1 -
+1s PUBLISH -> 1 receiver -
 1s subscription closed -`},
 		"pattern": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub { return l.Client.PSubscribe(ctx, "lock:*") }, nil), `
 0s PSUBSCRIBE A
 1s a script -> 1 -
-1s PUBLISH -> 1 -
+1s PUBLISH -> 1 receiver -
 1s subscription closed -`},
 		"several channels with long names": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub {
 			return l.Client.Subscribe(ctx, long, l.Key, "other")
 		}, nil), `
 0s SUBSCRIBE A
 1s a script -> 1 -
-1s PUBLISH -> 1 -
+1s PUBLISH -> 1 receiver -
 1s subscription closed -`},
 		"another channel": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub { return l.Client.Subscribe(ctx, "other") }, nil), `
 0s SUBSCRIBE A
@@ -98,7 +98,7 @@ func TestSubscriptionsAreDrawn(t *testing.T) {
 0s SUBSCRIBE A
 1s DEL -> 1 -
 1s PUBLISH -> 0 receivers -
-1s PUBLISH -> 1 -
+1s PUBLISH -> 1 receiver -
 1s subscription closed -`},
 		"PUBLISH in a transaction": {subscriber(toKey, func(ctx context.Context, l *toy.Locker) error {
 			_, err := l.Client.TxPipelined(ctx, func(p redis.Pipeliner) error {
@@ -109,8 +109,7 @@ func TestSubscriptionsAreDrawn(t *testing.T) {
 			return err
 		}), `
 0s SUBSCRIBE A
-1s EXEC DEL, PUBLISH -
--> 1, 0 receivers
+1s EXEC DEL, PUBLISH -> 1, 0 receivers -
 4s subscription closed -`},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -46,23 +46,23 @@ func TestFaultsOfAProcess(t *testing.T) {
 			w.Advance(6 * time.Second)
 			w.A.TryLock(ttl)
 		}, `
-0s SET NX PX 10s GET -> lost -
+0s SET NX PX 10s -> lost -
 5s TryLock: no reply -
-6s SET NX PX 10s GET -> free A
+6s SET NX PX 10s -> acquired A
 6s | working A`},
 		{"a slow network delays both ways", 3, func(w *world.World) {
 			w.A.SlowDown(400 * time.Millisecond)
 			w.A.TryLock(ttl)
 			w.Advance(time.Second)
 		}, `
-0.4s SET NX PX 10s GET -> free A
+0.4s SET NX PX 10s -> acquired A
 0.8s | working A`},
 		{"a reply that takes longer than the read timeout is lost", 3, func(w *world.World) {
 			w.A.SlowDown(3 * time.Second)
 			w.A.TryLock(ttl)
 			w.Advance(6 * time.Second)
 		}, `
-3s SET NX PX 10s GET -> free A
+3s SET NX PX 10s -> acquired A
 3s : reply lost A
 5s TryLock: no reply A`},
 		{"a crashed process sends nothing more", 5, func(w *world.World) {
@@ -72,17 +72,17 @@ func TestFaultsOfAProcess(t *testing.T) {
 			w.Advance(2 * ttl)
 			w.A.Unlock()
 		}, `
-0s lock.lua -> 0 A
+0s lock.lua -> acquired A
 0s | working A
-3.333s extend.lua -> 1 A
+3.333s extend.lua -> renewed A
 5s crashes A
 13.333s - lease ends`},
 		{"a request in flight arrives although its process crashes", 3, whileInFlight((*world.Actor).Kill), `
 0.2s crashes -
-0.4s SET NX PX 10s GET -> free A`},
+0.4s SET NX PX 10s -> acquired A`},
 		{"a request in flight arrives although its process is paused", 3, whileInFlight((*world.Actor).Stop), `
 0.2s : paused -
-0.4s SET NX PX 10s GET -> free A`},
+0.4s SET NX PX 10s -> acquired A`},
 	} {
 		t.Run(test.what, func(t *testing.T) {
 			var lines []string // with single spaces
@@ -99,7 +99,7 @@ func TestFaultsOfAProcess(t *testing.T) {
 			w.B.Write()
 		}).String(), "write")
 	})
-	for stage, want := range map[int]string{2: ": paused before DEL", 3: ": paused before a script"} {
+	for stage, want := range map[int]string{2: ": paused before DEL", 3: ": paused before unlock.lua"} {
 		t.Run("a pause comes before the command that it names"+want, func(t *testing.T) {
 			require.Contains(t, play(t, stage, judge.OwnerOnly, func(w *world.World) {
 				w.A.TryLock(ttl)

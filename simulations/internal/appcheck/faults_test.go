@@ -117,6 +117,7 @@ func TestTimelineOfAFaultHasNoRandomToken(t *testing.T) {
 	for _, steps := range []string{"Ak", "Aq", "Ar", "As"} {
 		result, err := Replay(t, lastTicket(1, withStage3(sell)), DefaultBounds(), steps)
 		require.NoError(t, err)
-		require.Contains(t, timeline(result), "SET lock:{ticket} A's NX", steps)
+		require.Contains(t, timeline(result), "SET lock:{ticket} NX", steps)
+		require.Equal(t, "A's", result.Trace[0].Command.Args[1], steps)
 	}
 }

@@ -9,9 +9,9 @@ var _ = translate.Add(translate.Table{
 	released: "已释放",
 	notOurs:  "不是自己的锁",
 
-	"acquired, token %d": "加锁成功，token $1",
-	"busy, %s left":      "被占用，剩 $1",
-	"1 receiver":         "1 个接收者",
+	"acquired, #%d": "加锁成功，#$1",
+	"busy, %s left": "被占用，剩 $1",
+	"1 receiver":    "1 个接收者",
 
 	"A's token": "A 的唯一标识",
 	"B's token": "B 的唯一标识",

@@ -48,7 +48,7 @@ func zeroOrWait(reply string) string {
 	case err != nil:
 		return ""
 	case wait == 0 && fenced:
-		return acquired + ", token " + fence
+		return acquired + ", #" + fence
 	case wait == 0:
 		return acquired
 	}
