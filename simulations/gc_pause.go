@@ -26,6 +26,7 @@ var gcPause = world.Scenario{
 		w.Advance(time.Second)
 		a.Resume()
 		w.MustOwn(b)
+		w.PointMade()
 		b.Unlock()
 		a.TryLock(ttl) // B's Unlock must have released the lock
 		w.MustOwn(a)

@@ -23,6 +23,7 @@ var partition = world.Scenario{
 		a.Partition()
 		w.LetLeaseEnd()
 		b.TryLock(ttl)
+		w.PointMade()
 		a.Heal()
 		w.MustOwn(b)
 	},

@@ -48,6 +48,7 @@ var _ = translate.Add(translate.Table{
 
 	"%s has released its lock, but has then created the key again": "$1 已经释放了锁，之后却又创建了 key",
 
+	CrashHalf:      "进程崩溃后，锁最多再占用一个 TTL。",
 	halfOfNoOrphan: "no-orphan（仅限崩溃）",
 
 	meanings[0].sentence: "任何命令都不会删除或修改其他进程设置的 key。",

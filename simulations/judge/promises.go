@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/locks"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
 )
 
@@ -26,6 +27,9 @@ const (
 	Sound Invariant = "sound"
 )
 
+// CrashHalf is the first half of the meaning of NoOrphan. It is all that a lock promises if it cannot wait.
+const CrashHalf = "a crash blocks the lock for one TTL at most."
+
 // meanings describe the promises that a lock can choose to make, in the order of the stages.
 var meanings = []struct {
 	of       Invariant
@@ -33,7 +37,7 @@ var meanings = []struct {
 }{
 	{OwnerOnly, "no command deletes or changes a key that another process set."},
 	{Exclusion, "two processes are never in the critical section at the same time, unless one was told that its lock is lost."},
-	{NoOrphan, "a crash blocks the lock for one TTL at most. Its second half, which only locks that can wait promise: a lost reply does not lock out the process that sent the command."},
+	{NoOrphan, CrashHalf + " Its second half, which only locks that can wait promise: a lost reply does not lock out the process that sent the command."},
 	{BoundedWait, "a wait ends within its time limit, and a free lock reaches a waiter in less than half a second."},
 	{Told, "a holder is told of a loss before another process can acquire the lock."},
 	{Honest, "no process is refused, or told that it does not hold the lock, because of its own earlier command."},
@@ -56,6 +60,15 @@ func (i Invariant) Meaning() string {
 		}
 	}
 	return ""
+}
+
+// MeaningIn is the part of Meaning that a run tests. The second half of NoOrphan needs a command without a reply.
+func (i Invariant) MeaningIn(run trace.Trace) string {
+	unanswered := []trace.Kind{trace.Lost, trace.ReplyLost, trace.Resent, trace.Delayed, trace.TimedOut}
+	if i == NoOrphan && !slices.ContainsFunc(unanswered, run.Has) {
+		return CrashHalf
+	}
+	return i.Meaning()
 }
 
 // halfOfNoOrphan is the name of NoOrphan where only its first half is checked.

@@ -60,7 +60,7 @@ func (s Run) Name() string {
 }
 
 // Picture returns the drawing of the run.
-func (s Run) Picture() picture.Picture { return picture.Of(s.Trace, s.Verdict == verdict.Broken) }
+func (s Run) Picture() picture.Picture { return picture.Of(s.Shown(), s.Verdict == verdict.Broken) }
 
 // Sentence says what happens, what the promise means, and how it was broken.
 func (s Run) Sentence() string {
@@ -73,9 +73,9 @@ func (s Run) Sentence() string {
 	case s.About == "":
 		return text + " It breaks no promise of this lock."
 	default:
-		return fmt.Sprintf("%s The promise %s is kept: %s", text, s.About, s.About.Meaning())
+		return fmt.Sprintf("%s The promise %s is kept: %s", text, s.About, s.About.MeaningIn(s.Trace))
 	}
-	text = fmt.Sprintf("%s The promise %s: %s This run breaks it", text, s.Violation.Invariant, s.Violation.Invariant.Meaning())
+	text = fmt.Sprintf("%s The promise %s: %s This run breaks it", text, s.Violation.Invariant, s.Violation.Invariant.MeaningIn(s.Trace))
 	if steps := drawing.Steps(s.Trace); steps[len(steps)-1].Against > 0 {
 		text += fmt.Sprintf(" in steps %d and %d", steps[len(steps)-1].Against, len(steps))
 	}
@@ -88,7 +88,7 @@ func (s Run) Promise() string {
 	case s.Verdict == verdict.Broken:
 		return s.Violation.String()
 	case translate.Chinese():
-		return string(s.About) + "：" + translate.Text(s.About.Meaning())
+		return string(s.About) + "：" + translate.Text(s.About.MeaningIn(s.Trace))
 	}
-	return fmt.Sprintf("%s: %s", s.About, s.About.Meaning())
+	return fmt.Sprintf("%s: %s", s.About, s.About.MeaningIn(s.Trace))
 }

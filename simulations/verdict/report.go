@@ -32,6 +32,7 @@ type Report struct {
 	Reason    string          `json:"reason,omitempty"`    // if NotJudged or NotOffered
 	Lacks     string          `json:"lacks,omitempty"`     // the command that is the reason, because the embedded Redis lacks it: "HPEXPIRE"
 	Trace     trace.Trace     `json:"events,omitempty"`    // of the race, or of the run that breaks a promise
+	Point     int             `json:"point,omitempty"`     // the number of events with which the race has made its point; 0: all
 	Schedule  string          `json:"schedule,omitempty"`  // replays the run; "" for a race
 	Tries     int             `json:"tries,omitempty"`     // runs until the promise broke; 0 unless the lock is nondeterministic
 	Schedules int             `json:"schedules,omitempty"` // within the bounds
@@ -93,7 +94,15 @@ func (r Report) String() string {
 		}
 		return text
 	}
-	return drawing.Lanes(r.Trace)
+	return drawing.Lanes(r.Shown())
+}
+
+// Shown is the part of the trace that is drawn. A race that holds ends when it has made its point.
+func (r Report) Shown() trace.Trace {
+	if r.Verdict == Holds && 0 < r.Point && r.Point < len(r.Trace) {
+		return r.Trace[:r.Point]
+	}
+	return r.Trace
 }
 
 // violation describes the violation, which may quote an error or a panic of the lock.

@@ -42,6 +42,7 @@ func RunRace(s world.Scenario, inWorld func(run func(w *world.World))) Report {
 // ofScenario is Of for a race, which holds only if it has tested the lock.
 func ofScenario(w *world.World) Report {
 	report := Of(w)
+	report.Point = w.Point()
 	if reason, skipped := w.Untested(); reason != "" && report.Verdict == Holds {
 		report.Verdict, report.Reason = NotJudged, reason
 		if skipped {

@@ -61,6 +61,13 @@ func (w *World) abandon(reason string) {
 // Untested says why the scenario has not tested the lock; "": it has. skipped: it does not apply to the lock.
 func (w *World) Untested() (reason string, skipped bool) { return w.untested, w.skipped }
 
+// PointMade says that the scenario has shown what it is about. The rest is still judged, but it is drawn only if the
+// lock breaks.
+func (w *World) PointMade() { w.point = len(w.Trace()) }
+
+// Point is the number of events before PointMade; 0 if the scenario has not called it.
+func (w *World) Point() int { return w.point }
+
 // Advance lets d pass. Whatever becomes due meanwhile happens in order.
 func (w *World) Advance(d time.Duration) { w.runtime.RunClock(w.clock.Scaled(d)) }
 

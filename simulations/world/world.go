@@ -36,6 +36,7 @@ type World struct {
 	faultPlanned bool   // the scenario wants a fault at one command
 	untested     string // see Untested
 	skipped      bool
+	point        int // see Point
 
 	interrupted bool                 // see Interrupted
 	prober      *prober              // nil: the key of the lock shows its owner
