@@ -24,8 +24,6 @@ var _ = translate.Add(translate.Table{
 	"honest: %s":       "honest：$1",
 	"fenced: %s":       "fenced：$1",
 
-	crashesOnly: "进程崩溃后，锁最多再占用一个 TTL。这把锁不保证关于响应丢失的另一部分。要靠它取胜，请加上 PROMISES=no-orphan 重新启动。",
-
 	// The moves.
 	"%s  %s: write to the protected resource":                       "$1  $2: 写入受保护的资源",
 	"%s: write to the protected resource":                           "$1: 写入受保护的资源",

@@ -23,7 +23,7 @@ func TestLevelBeginsWithAPromiseThatCanBeBroken(t *testing.T) {
 		_, out := play(&Game{T: t, Levels: stage3, Bounds: test.bounds}, "")
 		out = strings.Join(strings.Fields(out), " ")
 		require.Contains(t, out, test.goal)
-		require.Equal(t, test.bounds.Check == nil, strings.Contains(out, "This lock keeps its own promises in all 44 schedules: owner-only and no-orphan (crashes only)."))
+		require.Equal(t, test.bounds.Check == nil, strings.Contains(out, "This lock keeps its own promises in all 44 schedules: owner-only and no-orphan."))
 		require.Equal(t, test.bounds.Check != nil, strings.Contains(out, "cannot be won"))
 	}
 	g := newGame(t, 1)

@@ -118,16 +118,12 @@ func (g *Game) help(s state) string {
 	for _, promise := range bounds.Check {
 		meaning := promise.Meaning()
 		if promise == judge.NoOrphan && g.onlyCrashes(s) {
-			meaning = crashesOnly
+			meaning = judge.CrashHalf
 		}
 		text += wrap("- " + string(promise) + ": " + translate.Text(meaning))
 	}
 	return text
 }
-
-// crashesOnly is the meaning of no-orphan for a lock that promises only its first half.
-const crashesOnly = "a crash blocks the lock for one TTL at most. This lock does not promise the other half, " +
-	"about lost replies. To win with that one, start the game with PROMISES=no-orphan."
 
 // onlyCrashes reports whether only the first half of no-orphan counts in a state.
 func (g *Game) onlyCrashes(s state) bool {
@@ -136,7 +132,7 @@ func (g *Game) onlyCrashes(s state) bool {
 
 // goalNames returns the names of the promises that the player tries to break.
 func (g *Game) goalNames(s state) []string {
-	return judge.Names(g.bounds(s).Check, g.onlyCrashes(s))
+	return judge.Names(g.bounds(s).Check, false)
 }
 
 // list joins words in the language of the output: "A, B and C". conjunction is the English word between the last two.

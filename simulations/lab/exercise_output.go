@@ -78,8 +78,10 @@ func stepList(j userlock.Judged) (text string) {
 		case f.Rules > 0 && f.Verdict == verdict.Holds:
 			size = ", " + plural(f.Rules, "rule")
 		case f.Schedules > 0 && f.Verdict == verdict.Holds:
-			promises := judge.Names(f.Checked, f.Bounds != nil && f.Bounds.OnlyCrashes)
-			size = fmt.Sprintf("\n        %s schedules; each keeps these promises:\n        %s", drawing.Thousands(f.Schedules), strings.Join(promises, ", "))
+			size = fmt.Sprintf("\n        %s schedules; each keeps these promises:\n        %s", drawing.Thousands(f.Schedules), list(f.Checked))
+			if f.Bounds != nil && f.Bounds.OnlyCrashes && slices.Contains(f.Checked, judge.NoOrphan) {
+				size += "\n        " + noOrphanMeans
+			}
 		}
 		text += fmt.Sprintf("%-7s %s%s\n", result, f.Step, size)
 	}
@@ -99,7 +101,11 @@ func violation(f userlock.Finding) string {
 		}
 		return text
 	case f.Invariant.Meaning() != "":
-		return "\n" + runBlock(f.Story) + fmt.Sprintf("\n%s means: %s\n", f.Invariant, f.Invariant.Meaning())
+		meaning := f.Invariant.Meaning()
+		if f.Run != nil {
+			meaning = f.Invariant.MeaningIn(f.Run.Trace)
+		}
+		return "\n" + runBlock(f.Story) + fmt.Sprintf("\n%s means: %s\n", f.Invariant, meaning)
 	case f.Verdict == verdict.NotJudged && f.Run != nil && f.Run.Lacks != "":
 		return fmt.Sprintf("\nThe simulated Redis does not support %s. Solve the exercise without that.\n", f.Run.Lacks)
 	case f.Verdict == verdict.NotOffered:

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 	"time"
 
@@ -88,11 +87,11 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 		return fmt.Sprintf("stopped after %s; no promise broke.\n", tried)
 	}
 	text := fmt.Sprintf("holds   %s\n        %s; none breaks a promise.\n", checkedPromises(subject), tried)
+	if judge.OnlyCrashes(subject, judge.Promises(subject)) {
+		text += "\n" + noOrphanMeans + "\n"
+	}
 	if others := otherPromises(subject); others != "" {
 		text += "\n" + drawing.Fill(markdown.Width-4, translate.Text("not promised by this lock: "+others))
-	}
-	if judge.OnlyCrashes(subject, judge.Promises(subject)) {
-		text += drawing.Fill(markdown.Width-4, translate.Text(notPromisedHalf))
 	}
 	if bounds.Faults == 0 {
 		text += "\nnot tried: a crash, a lost request, a lost reply, a pause, a delay (FAULTS=1)\n"
@@ -100,13 +99,11 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 	return text + "\n" + drawing.Fill(markdown.Width-2, translate.Text(limits))
 }
 
-// checkedPromises lists what an exploration checks by default: the promises of the lock, or the part that it makes.
-func checkedPromises(subject locks.Subject) string {
-	promises := judge.Promises(subject)
-	return strings.Join(judge.Names(promises, judge.OnlyCrashes(subject, promises)), ", ")
-}
+// checkedPromises lists what an exploration checks by default: the promises of the lock.
+func checkedPromises(subject locks.Subject) string { return list(judge.Promises(subject)) }
 
-const notPromisedHalf = "The half of no-orphan about lost replies is neither promised nor checked."
+// noOrphanMeans says what was checked for a lock that cannot wait.
+const noOrphanMeans = "no-orphan means: " + judge.CrashHalf
 
 const limits = "This result is valid within these bounds only, and no failover of Redis was tried. " +
 	"simulations/docs/explorer.md explains steps, expiries and faults, and how long leases, waits and work take."

@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,17 +12,16 @@ import (
 	"redislocklab/simulations/game"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
+	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// If a race breaks a promise of a lock, an exploration that holds does not list that promise, or says what it left out.
+// If a race breaks a promise of a lock, an exploration that holds says what it has checked, or what it left out.
 func TestExplorationsDoNotContradictRaces(t *testing.T) {
-	holds := regexp.MustCompile(`holds   (.*)`)
 	for _, lock := range simulations.Stages()[2:] { // the explorer breaks the first two
 		explored := describeExploration(verdict.Report{Verdict: verdict.Holds}, lock, explorer.Bounds{Faults: 1})
-		kept := strings.Split(holds.FindStringSubmatch(explored)[1], ", ")
 		for _, race := range simulations.Scenarios() {
 			run := simulations.Play(t, race, lock)
 			if run.Verdict != verdict.Broken || !slices.Contains(judge.Promises(lock), run.Violation.Invariant) {
@@ -33,7 +31,8 @@ func TestExplorationsDoNotContradictRaces(t *testing.T) {
 				require.Contains(t, oneLine(explored), "no "+race.Name+" of Redis was tried", lock.Name)
 				continue
 			}
-			require.NotContains(t, kept, string(run.Violation.Invariant), "%s on %s", race.Name, lock.Name)
+			require.Equal(t, judge.NoOrphan, run.Violation.Invariant, "%s on %s", race.Name, lock.Name)
+			require.Contains(t, explored, noOrphanMeans, "%s on %s", race.Name, lock.Name)
 			require.Contains(t, oneLine(run.String()), "Only locks that can wait promise this half", "%s on %s", race.Name, lock.Name)
 		}
 	}
@@ -52,14 +51,25 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 		}
 	}
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
-		half := `no-orphan( \(crashes only\)|（仅限崩溃）)`
-		require.Regexp(t, half, lab.run(nil, "explore", "3", "", "", "1"))
-		require.NotRegexp(t, half, lab.run(nil, "explore", "4"))
-		require.Regexp(t, half, lab.run(nil, "lesson", "3"))
+		half := translate.Text(judge.CrashHalf)
+		require.Contains(t, lab.run(nil, "explore", "3", "", "", "1"), half)
+		require.NotContains(t, lab.run(nil, "explore", "4"), half)
 	})
 }
 
-// The help of the game calls a lost reply a win only if it wins, and otherwise names the variable with which it does.
+func TestStagesBeforeTheFourthOmitTheSecondHalf(t *testing.T) {
+	const secondHalf = `crashes only|half|仅限崩溃|部分`
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		require.NotRegexp(t, secondHalf, lab.run(nil, "explore", "3"))
+		for _, stage := range simulations.Stages()[:3] {
+			run, err := lab.playRace("crash-before-expire", stage.Name)
+			require.NoError(t, err)
+			require.NotRegexp(t, secondHalf, run.Promise()+run.Sentence())
+		}
+	})
+}
+
+// The help of the game calls a lost reply a win only if it wins.
 func TestGameWinsWhatItsHelpSays(t *testing.T) {
 	const secondHalf = "a lost reply does not lock out"
 	for _, stage := range []string{"1", "2"} {
@@ -67,12 +77,11 @@ func TestGameWinsWhatItsHelpSays(t *testing.T) {
 		lab.In = strings.NewReader("?\nara\n")
 		lost := oneLine(lab.run(exitStatus(game.Left), "play", stage))
 		require.NotContains(t, lost, secondHalf)
-		require.Contains(t, lost, "Break one of owner-only or no-orphan (crashes only)")
-		require.Contains(t, lost, "start the game with PROMISES=no-orphan")
+		require.Contains(t, lost, "Break one of owner-only or no-orphan;")
+		require.Contains(t, lost, "no-orphan: "+judge.CrashHalf)
 
 		lab.In = strings.NewReader("?\nara\n")
 		won := oneLine(lab.run(nil, "play", stage, "PROMISES=no-orphan"))
 		require.Contains(t, won, secondHalf)
-		require.NotContains(t, won, "crashes only")
 	}
 }

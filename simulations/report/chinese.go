@@ -17,7 +17,7 @@ var chinesePage = []string{
 	`<p>Each cell is the result of one race with one lock. Open a cell to read what happens in the race and what the
 promise means, and to step through the run. <b class="holds">holds</b>: the lock kept the promise that the race
 tests. <b class="BROKEN">BROKEN</b>: the lock broke it. A dash: the race does not apply to this lock.</p>`,
-	`<p>每一格是一把锁在一个故障场景里的结果。点开一格，可以看到场景里发生了什么、保证的含义，并一步一步查看这次运行。<b class="holds">通过</b>：锁满足这个场景测试的保证。<b class="BROKEN">出错</b>：锁违反了保证。横线：这个场景不适用于这把锁。</p>`,
+	`<p>每一格是一把锁在一个故障场景里的结果。点开一格，可以看到场景里发生了什么、保证的含义，并一步一步查看这次运行。<b class="holds">通过</b>：锁满足这个场景测试的保证。<b class="BROKEN">未通过</b>：锁违反了保证。横线：这个场景不适用于这把锁。</p>`,
 	`<th scope="col">race<th scope="col">promise`, `<th scope="col">故障场景<th scope="col">保证`,
 	`<h3>Every interleaving</h3>`, `<h3>所有执行顺序</h3>`,
 	`<p>The explorer does not use these races. It tries every interleaving of the steps of two processes, in which one
@@ -76,9 +76,9 @@ func (s Run) chineseSentence() string {
 	case s.About == "":
 		return text + "没有违反这把锁的保证。"
 	default:
-		return fmt.Sprintf("%s满足保证 %s：%s", text, s.About, translate.Text(s.About.Meaning()))
+		return fmt.Sprintf("%s满足保证 %s：%s", text, s.About, translate.Text(s.About.MeaningIn(s.Trace)))
 	}
-	text += fmt.Sprintf("保证 %s：%s这次运行违反了它", s.Violation.Invariant, translate.Text(s.Violation.Invariant.Meaning()))
+	text += fmt.Sprintf("保证 %s：%s这次运行违反了它", s.Violation.Invariant, translate.Text(s.Violation.Invariant.MeaningIn(s.Trace)))
 	if steps := drawing.Steps(s.Trace); steps[len(steps)-1].Against > 0 {
 		text += fmt.Sprintf("（第 %d 步和第 %d 步）", steps[len(steps)-1].Against, len(steps))
 	}
