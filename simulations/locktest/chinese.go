@@ -3,7 +3,7 @@ package locktest
 import "redislocklab/simulations/translate"
 
 var _ = translate.Add(translate.Table{
-	"BROKEN, but the lock does not promise to hold here":                "出错，但这把锁不保证能应对这个场景",
+	"BROKEN, but the lock does not promise to hold here":                "未通过，但这把锁不保证能应对这个场景",
 	"this test has called TestLock before: use a subtest for each lock": "这个测试已经调用过 TestLock：每把锁请用一个单独的子测试",
 
 	"%s: %s, %d schedules":                 "$1：$2，共 $3 个调度序列",

@@ -28,9 +28,9 @@ var _ = translate.Add(translate.Table{
 	"Reasons, in the code of the libraries:": "原因（见库的源码）：",
 	"Features:":                              "功能：",
 
-	"%s on %s: BROKEN": "$1（$2）：出错",
+	"%s on %s: BROKEN": "$1（$2）：未通过",
 	"The library does not offer what this race needs. %s.":             "这个库不提供该场景所需的功能。$1。",
-	"No library breaks in %s.":                                         "没有库在 $1 中出错。",
+	"No library breaks in %s.":                                         "没有库在 $1 中未通过。",
 	"make peers RACE=wait-budget shows the runs that break in a race.": "用 make peers RACE=wait-budget 查看一个场景里出错的运行。",
 	"there is no race %s; RACE is one of:":                             "没有故障场景 $1；RACE 可以是：",
 

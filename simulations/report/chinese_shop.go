@@ -9,7 +9,7 @@ var chineseShop = []string{
 	`<p>Two buyers want the last ticket of a shop. Each row is a handler that sells it. Open a cell to step through a run next
 to the source code. <b class="holds">holds</b>: the data is right in every run that was tried.
 <b class="BROKEN">BROKEN</b>: at least one run damages it.</p>`,
-	`<p>两个买家抢最后一张票，每一行是一种防超卖的方案。点开一格，可以对照源代码单步查看。<b class="holds">通过</b>：在穷举范围内，每次运行的数据都正确。<b class="BROKEN">出错</b>：至少有一次运行的数据不对。</p>`,
+	`<p>两个买家抢最后一张票，每一行是一种防超卖的方案。点开一格，可以对照源代码单步查看。<b class="holds">通过</b>：在穷举范围内，每次运行的数据都正确。<b class="BROKEN">未通过</b>：至少有一次运行的数据不对。</p>`,
 	`<th scope="col">handler`, `<th scope="col">方案`,
 	`Time runs downwards and is not to scale. A solid frame marks the current line, and a dashed
 frame the line that has called its function. A deferred Unlock appears at the return statement, and a commit at the call

@@ -6,7 +6,7 @@ var _ = translate.Add(translate.Table{
 	secondHalf: "这是 no-orphan 里关于响应丢失的部分，只有支持阻塞等待的锁才保证它。",
 
 	string(Holds):     "通过",
-	string(Broken):    "出错",
+	string(Broken):    "未通过",
 	string(Stopped):   "已停止",
 	string(NotJudged): "无法判定",
 
