@@ -32,7 +32,7 @@ func TestSharedFilesAreIdentical(t *testing.T) {
 	for _, s := range stages[1:] {
 		require.Equal(t, source(t, stages[0].Name, "input.go"), source(t, s.Name, "input.go"), s.Name)
 	}
-	waiting := []string{"attempt.go", "cluster.go", "retry.go", "subscription.go", "unlock.lua"}
+	waiting := []string{"attempt.go", "cluster.go", "retry.go", "state.go", "subscription.go", "unlock.lua"}
 	for _, file := range append(waiting, "lock.lua") {
 		require.Equal(t, source(t, "stage4_blocking", file), source(t, "stage5_renewal", file), file)
 	}

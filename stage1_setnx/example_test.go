@@ -12,6 +12,40 @@ import (
 	setnx "redislocklab/stage1_setnx"
 )
 
+// sell calls work while it holds the lock "stock", for at most 10 seconds.
+func sell(ctx context.Context, client *redis.Client, work func()) error {
+	lock := setnx.New(client, "stock")
+	acquired, err := lock.TryLock(ctx, 10*time.Second)
+	if err != nil {
+		return err
+	}
+	if !acquired {
+		return errors.New("another process holds the lock")
+	}
+	work()
+	return lock.Unlock(ctx)
+}
+
+func Example_sell() {
+	server, err := miniredis.Run()
+	if err != nil {
+		panic(err)
+	}
+	defer server.Close()
+	client := redis.NewClient(&redis.Options{Addr: server.Addr()})
+	defer client.Close()
+
+	ctx := context.Background()
+	fmt.Println("A:", sell(ctx, client, func() {
+		fmt.Println("A sells a ticket")
+		fmt.Println("B:", sell(ctx, client, func() { fmt.Println("B sells a ticket") }))
+	}))
+	// Output:
+	// A sells a ticket
+	// B: another process holds the lock
+	// A: <nil>
+}
+
 func Example() {
 	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
 	if err != nil {

@@ -22,13 +22,16 @@ type Lock struct {
 
 // acquire creates the key together with its lease, unless the key exists.
 // With a TTL, SetNX sends one command: SET with NX, and EX or PX.
-func (l *Lock) acquire(ctx context.Context, ttl time.Duration) (bool, error) {
+func (l *Lock) acquire(
+	ctx context.Context, ttl time.Duration,
+) (bool, error) {
 	return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()
 }
 
-// release deletes the key.
-func (l *Lock) release(ctx context.Context) (deleted int64, err error) {
-	// Stage 2 fixes this: if our lease has ended, the key can belong to another process.
+// release deletes the key, and returns how many keys it deleted: 1 or 0.
+func (l *Lock) release(ctx context.Context) (int64, error) {
+	// Stage 2 fixes this: if our lease has ended, the key can belong to
+	// another process.
 	return l.client.Del(ctx, key(l.name)).Result()
 }
 

@@ -22,17 +22,22 @@ type Lock struct {
 	token  string     // of this acquisition; empty when not held
 }
 
-// acquire creates the key with our token and its lease, unless the key exists.
-func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
-	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) { // the key was free
+// acquire creates the key with our token and its lease, unless the key
+// exists. With GET, SET returns the value that the key had before.
+func (l *Lock) acquire(
+	ctx context.Context, token string, ttl time.Duration,
+) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
+		"NX", "PX", ttl.Milliseconds(), "GET").Text()
+	if errors.Is(err, redis.Nil) { // the key was free, and is ours now
 		return true, nil
 	}
-	return owner == token, err // the key has our token if the client sent SET twice
+	return owner == token, err // a key with our token is ours
 }
 
-// release deletes the key if it had our token a moment ago.
-func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+// release deletes the key if it had our token a moment ago. It returns
+// how many keys it deleted: 1 or 0.
+func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	owner, err := l.client.Get(ctx, key(l.name)).Result()
 	if errors.Is(err, redis.Nil) { // the key is gone
 		return 0, nil
@@ -40,7 +45,8 @@ func (l *Lock) release(ctx context.Context, token string) (deleted int64, err er
 	if err != nil || owner != token {
 		return 0, err
 	}
-	// Stage 3 fixes this: our lease can end here, and another process can acquire the lock.
+	// Stage 3 fixes this gap between GET and DEL: our lease can end here,
+	// and another process can acquire the lock.
 	return l.client.Del(ctx, key(l.name)).Result()
 }
 
@@ -64,7 +70,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		return false, err
 	}
 	token := rand.Text()
-	taken, err := l.acquire(ctx, token, ttl)
+	taken, err := l.acquire(ctx, token, ttl) // also true if the client sent SET twice
 	if err != nil {
 		return false, explain(err)
 	}

@@ -14,7 +14,7 @@ import (
 
 //go:embed unlock.lua
 var unlockSource string
-var unlock = redis.NewScript(unlockSource)
+var unlockScript = redis.NewScript(unlockSource)
 
 // Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
 // another call on it is running returns ErrBusy and sends nothing.
@@ -27,19 +27,25 @@ type Lock struct {
 	token  string     // of this acquisition; empty when not held
 }
 
-// acquire creates the key with our token and its lease, unless the key exists.
-func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
-	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) { // the key was free
+// acquire creates the key with our token and its lease, unless the key
+// exists. With GET, SET returns the value that the key had before.
+func (l *Lock) acquire(
+	ctx context.Context, token string, ttl time.Duration,
+) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
+		"NX", "PX", ttl.Milliseconds(), "GET").Text()
+	if errors.Is(err, redis.Nil) { // the key was free, and is ours now
 		return true, nil
 	}
-	// Stage 4 fixes this: a process that is refused cannot wait for the lock.
-	return owner == token, err // the key has our token if the client sent SET twice
+	// Stage 4 fixes this: a process that is refused cannot wait.
+	return owner == token, err // a key with our token is ours
 }
 
-// release compares the token and deletes the key in one step.
-func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
-	return unlock.Run(ctx, l.client, []string{key(l.name)}, token).Int64()
+// release compares the token and deletes the key in one step. It returns
+// how many keys it deleted: 1 or 0.
+func (l *Lock) release(ctx context.Context, token string) (int64, error) {
+	keys := []string{key(l.name)}
+	return unlockScript.Run(ctx, l.client, keys, token).Int64() // unlock.lua
 }
 
 // New returns a Lock that is not held. TryLock reports invalid arguments.
@@ -62,7 +68,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		return false, err
 	}
 	token := rand.Text()
-	taken, err := l.acquire(ctx, token, ttl)
+	taken, err := l.acquire(ctx, token, ttl) // also true if the client sent SET twice
 	if err != nil {
 		return false, explain(err)
 	}

@@ -6,27 +6,26 @@ import (
 	"fmt"
 )
 
-// attempt tries to acquire a lease, and reports whether it did.
-type attempt func(ctx context.Context, lease *lease) (taken bool, err error)
+// attemptFunc tries to acquire a lease, and reports whether it did. It is try or wait.
+type attemptFunc func(ctx context.Context, lease *leaseInfo) (bool, error)
 
 // try is the attempt of TryLock: one request, which does not join the queue.
-func (l *Lock) try(ctx context.Context, lease *lease) (bool, error) {
-	left, err := l.request(ctx, lease, false)
-	return err == nil && left == 0, err
+func (l *Lock) try(ctx context.Context, lease *leaseInfo) (bool, error) {
+	retryIn, err := l.request(ctx, lease, false)
+	return err == nil && retryIn == 0, err
 }
 
 // attemptAsync makes the attempt in its own goroutine, because a context does not interrupt
 // a command that has been sent. The caller returns when ctx ends, and a lock that is
-// acquired after that is released. keep is true if the lease is ours, or may be ours.
-func (l *Lock) attemptAsync(ctx context.Context, lease *lease, try attempt) (taken, keep bool, err error) {
+// acquired after that is released. The result is the next state of the Lock.
+func (l *Lock) attemptAsync(ctx context.Context, lease *leaseInfo, attempt attemptFunc) (lockState, error) {
 	type result struct {
 		taken bool
 		err   error
 	}
 	done := make(chan result)
 	go func() {
-		growStack(0)
-		taken, err := try(ctx, lease)
+		taken, err := attempt(ctx, lease)
 		if ctx.Err() == nil {
 			select {
 			case done <- result{taken, err}:
@@ -38,26 +37,31 @@ func (l *Lock) attemptAsync(ctx context.Context, lease *lease, try attempt) (tak
 	}()
 	select {
 	case got := <-done:
-		return got.taken, got.taken || got.err != nil, got.err
+		return stateAfter(lease, got.taken, got.err)
 	case <-ctx.Done():
-		return false, false, gaveUp(ctx, lease)
+		return idle, gaveUp(ctx, lease)
 	}
 }
 
+// stateAfter returns the state and the error after an attempt. It checks the lease just before
+// the call returns, because a slow reply or a pause of the process can have used it up.
+func stateAfter(lease *leaseInfo, taken bool, err error) (lockState, error) {
+	switch {
+	case err != nil:
+		return unsure, err
+	case !taken:
+		return idle, nil
+	case !lease.valid():
+		return unsure, ErrLost
+	}
+	return held, nil
+}
+
 // gaveUp returns the error of ctx, joined with that of the last request if it failed.
-func gaveUp(ctx context.Context, lease *lease) error {
+func gaveUp(ctx context.Context, lease *leaseInfo) error {
 	err := fmt.Errorf("lock: gave up: %w", ctx.Err())
 	if lastErr := lease.lastErr.Load(); lastErr != nil {
 		return errors.Join(err, *lastErr)
 	}
 	return err
-}
-
-// growStack only saves time, about a twentieth for a free lock. The stack of a new goroutine is
-// too small for go-redis, and Go enlarges it faster while it is still empty.
-//
-//go:noinline
-func growStack(i int) byte {
-	var frame [5 << 10]byte
-	return frame[i]
 }

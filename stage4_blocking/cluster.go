@@ -7,20 +7,25 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// untilMoved repeats a script with several keys while a Cluster moves their slot to another node:
-// Redis does not execute it then. It gives up when ctx ends, and after one ttl.
-func (l *Lock) untilMoved(ctx context.Context, ttl time.Duration, run func() *redis.Cmd) *redis.Cmd {
-	for end := time.Now().Add(ttl); ; {
-		cmd := run()
-		if !l.slotMoves(cmd.Err()) {
-			return cmd
+// run runs a script with several keys, and returns its reply and when it was last sent. While a
+// Cluster moves the keys to another node, Redis does not execute the script, and run repeats it.
+// It gives up when ctx ends, and after limit.
+func (l *Lock) run(
+	ctx context.Context, limit time.Duration, script *redis.Script, keys []string, args ...any,
+) (reply *redis.Cmd, sent time.Time) {
+	end := time.Now().Add(limit)
+	for {
+		sent = time.Now()
+		reply = script.Run(ctx, l.client, keys, args...)
+		if !l.slotMoves(reply.Err()) {
+			return reply, sent
 		}
 		select {
-		case <-time.After(retryDelay(ttl)):
+		case <-time.After(retryDelay(limit)):
 		case <-ctx.Done():
 		}
 		if ctx.Err() != nil || !time.Now().Before(end) {
-			return cmd // whose error says why
+			return reply, sent // the error of the reply says why
 		}
 	}
 }

@@ -1,13 +1,14 @@
 // Package blocking is stage 4: Lock waits for the lock, until its context ends (article 3).
 //
-// The idea is the loop in wait. Each detail has its own file: the wake-up (subscription.go),
-// the time of the next request (retry.go), a context that ends during a command (attempt.go),
-// and a Cluster that moves the keys (cluster.go).
+// The idea is the loop in wait. Each detail has its own file: the four states of a Lock
+// (state.go), the wake-up (subscription.go), the time of the next request (retry.go), a context
+// or a lease that ends during a command (attempt.go), and a Cluster that moves the keys (cluster.go).
 package blocking
 
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -24,59 +25,77 @@ type Lock struct {
 	client redis.UniversalClient
 	name   string
 	busy   sync.Mutex // locked while a call runs
-	lease  *lease     // acquired, or possibly acquired after an error
-	held   bool       // acquired for certain
+	state  lockState
+	lease  *leaseInfo // the current acquisition, unless the state is idle
 }
 
-// request returns 0 if the lock is ours now, and otherwise how long another still holds it.
-// With queue, it also joins the queue of waiters that Unlock wakes.
-func (l *Lock) request(ctx context.Context, lease *lease, queue bool) (left time.Duration, err error) {
-	ms, err := l.untilMoved(ctx, lease.ttl, func() *redis.Cmd {
-		// Stage 5 fixes this: the lease ends after one TTL, even if the holder is still working.
-		return lock.Run(ctx, l.client, l.lockKeys(), lease.token, lease.ttl.Milliseconds(), queue)
-	}).Int64()
-	return time.Duration(ms) * time.Millisecond, explain(err)
+// request runs lock.lua once. It returns 0 if the lock is ours now, and
+// otherwise when to try again. A waiter that is subscribed also joins the
+// queue of waiters that Unlock wakes.
+func (l *Lock) request(
+	ctx context.Context, lease *leaseInfo, subscribed bool,
+) (retryIn time.Duration, err error) {
+	// Stage 5 fixes this: the lease ends after one TTL, even if the holder
+	// is still working.
+	reply, sent := l.run(ctx, lease.ttl, lockScript, l.lockKeys(),
+		lease.token, lease.ttl.Milliseconds(), subscribed)
+	lease.sent = sent
+	ms, err := reply.Int64()
+	return time.Duration(ms) * time.Millisecond, explainLPOS(err)
 }
 
 // release deletes the key if it is ours, leaves the queue, and stores a receipt, which lasts
 // as long as the client may send this again: one TTL, and at least a second.
-func (l *Lock) release(ctx context.Context, lease *lease) (deleted int64, err error) {
+func (l *Lock) release(ctx context.Context, lease *leaseInfo) (deleted int64, err error) {
 	limit := max(lease.ttl, time.Second)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
-	return l.untilMoved(ctx, limit, func() *redis.Cmd {
-		return unlock.Run(ctx, l.client, l.unlockKeys(lease), lease.token, limit.Milliseconds())
-	}).Int64()
+	reply, _ := l.run(ctx, limit, unlockScript, l.unlockKeys(lease), lease.token, limit.Milliseconds())
+	return reply.Int64()
 }
 
-// wait sends requests until the lock is ours. In between, it sleeps until a release wakes it,
-// until the holder's lease has ended (a crashed holder wakes no waiter), or until ctx ends.
-func (l *Lock) wait(ctx context.Context, lease *lease) (bool, error) {
+// wait sends requests until the lock is ours. In between, it sleeps until
+// a release wakes it, until the holder's lease has ended (a crashed holder
+// wakes no waiter), or until ctx ends.
+func (l *Lock) wait(ctx context.Context, lease *leaseInfo) (bool, error) {
 	wakeUps := l.newSubscription(lease)
 	defer wakeUps.close()
 	retry := retryPolicy{lease: lease}
 	for {
 		sent := time.Now()
-		left, err := l.request(ctx, lease, wakeUps.confirmed)
-		if err == nil && left == 0 {
+		retryIn, err := l.request(ctx, lease, wakeUps.subscribed)
+		switch {
+		case err == nil && retryIn == 0: // the lock is ours
 			return true, nil
-		}
-		due, err := retry.next(sent, wakeUps.confirmed, left, err)
-		if err != nil {
+		case err == nil: // another process holds it
+			retryIn = retry.afterRefusal(retryIn, wakeUps.subscribed)
+		case retry.givesUp(sent, err):
 			return false, err
+		default: // the request failed: try again soon
+			retryIn = retryDelay(lease.ttl)
 		}
-		if err := wakeUps.sleep(ctx, due); err != nil {
+		// Count from sent: the process may have been paused since then.
+		err = wakeUps.sleep(ctx, sent.Add(retryIn))
+		if err != nil {
 			return false, err
 		}
 	}
 }
 
-// lease is one acquisition, from before the first attempt until the release.
-type lease struct {
+// leaseInfo describes one acquisition, from before the first attempt until the release.
+type leaseInfo struct {
 	token   string
-	ttl     time.Duration
+	ttl     time.Duration         // in whole milliseconds, as sent
+	sent    time.Time             // just before the last request
 	lastErr atomic.Pointer[error] // why a waiter has no reply from Redis; nil after a reply
 }
+
+// valid reports whether a lease that Redis has granted still lasts. It counts from before the
+// request was sent, so that the lease ends here before it ends in Redis.
+func (lease *leaseInfo) valid() bool { return time.Since(lease.sent) < lease.ttl }
+
+// ErrLost: Redis granted the lock, but its lease ended before TryLock or Lock could return.
+var ErrLost = errors.New("lock: lost, the lease could not be kept")
 
 // New returns a Lock that is not held. TryLock and Lock report invalid arguments.
 //
@@ -87,11 +106,11 @@ func New(client redis.UniversalClient, name string) *Lock {
 }
 
 // TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
-// process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis. After an error
-// of Redis the lock may be ours: call TryLock again to find out, or Unlock.
+// process holds it. Errors: ErrInvalid, ErrHeld, ErrLost, or that of ctx or Redis. After ErrLost
+// or an error of Redis the lock may be ours: call TryLock again to find out, or Unlock.
 // The second call never shortens a lease that the first one has acquired.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	return l.runAttempt(ctx, ttl, l.try)
+	return l.acquire(ctx, ttl, l.try)
 }
 
 // Lock waits for the lock and acquires it for ttl. The wait ends with ctx. A lock that is
@@ -99,7 +118,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // the key stays for one ttl. Errors: those of TryLock. While Redis does not reply, Lock
 // tries again for one ttl at most; if ctx ends meanwhile, it joins both errors.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
-	_, err := l.runAttempt(ctx, ttl, l.wait)
+	_, err := l.acquire(ctx, ttl, l.wait)
 	return err
 }
 
@@ -112,42 +131,38 @@ func (l *Lock) Unlock(ctx context.Context) error {
 		return ErrBusy
 	}
 	defer l.busy.Unlock()
-	if l.lease == nil {
+	if l.state == idle {
 		return ErrNotHeld
 	}
-	l.held = true // until Redis replies
+	l.state = releasing
 	deleted, err := l.release(ctx, l.lease)
 	if err != nil {
 		return err
 	}
-	l.lease = nil
-	l.held = false
+	l.state = idle
 	if deleted == 0 {
 		return ErrNotHeld
 	}
 	return nil
 }
 
-// runAttempt makes the attempt, which is l.try or l.wait, and stores its result.
-func (l *Lock) runAttempt(ctx context.Context, ttl time.Duration, attempt attempt) (bool, error) {
+// acquire makes the attempt, which is l.try or l.wait, and stores the new state.
+func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attemptFunc) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
 	}
 	defer l.busy.Unlock()
-	if l.held {
+	if l.state == held || l.state == releasing {
 		return false, ErrHeld
 	}
-	if err := checkInput(ctx, l.client, l.name, ttl); err != nil {
+	err := checkInput(ctx, l.client, l.name, ttl)
+	if err != nil {
 		return false, err
 	}
-	if l.lease == nil {
-		l.lease = &lease{token: rand.Text()}
+	if l.state == idle {
+		l.lease = &leaseInfo{token: rand.Text()}
 	}
-	l.lease.ttl = ttl
-	taken, keep, err := l.attemptAsync(ctx, l.lease, attempt)
-	if !keep {
-		l.lease = nil
-	}
-	l.held = taken
-	return taken, err
+	l.lease.ttl = ttl.Truncate(time.Millisecond)
+	l.state, err = l.attemptAsync(ctx, l.lease, attempt)
+	return l.state == held, err
 }

@@ -1,10 +1,13 @@
--- unlock.lua: delete the lock if it is still ours, and wake one waiter if the lock is free.
--- KEYS[1] the lock, KEYS[2] the queue of waiters, KEYS[3] a receipt for our release.
--- ARGV[1] our token, ARGV[2] for how many milliseconds to keep the receipt.
--- Returns 1 if the lock was ours, also when this is sent again, and 0 otherwise.
+-- unlock.lua: delete the lock if it is still ours, and wake one waiter
+-- if the lock is free.
+-- KEYS[1] the lock, KEYS[2] the queue of waiters,
+-- KEYS[3] a receipt for our release.
+-- ARGV[1] our token, ARGV[2] the TTL of the receipt in milliseconds.
+-- Returns 1 if the lock was ours, also when this is sent again, or else 0.
 local released = 1
 if redis.call('GET', KEYS[1]) == ARGV[1] then
-  redis.call('DEL', KEYS[1]) -- first: a full server refuses a script that begins with SET
+  -- DEL comes first: a full server refuses a script that begins with SET.
+  redis.call('DEL', KEYS[1])
   redis.call('SET', KEYS[3], '', 'PX', ARGV[2])
 else
   released = redis.call('EXISTS', KEYS[3])
@@ -18,6 +21,7 @@ while redis.call('EXISTS', KEYS[1]) == 0 do
   if not waiter then
     break
   end
+  -- Each waiter subscribes to a channel that is named after its token.
   local receivers = redis.pcall('PUBLISH', KEYS[1] .. ':' .. waiter, '')
   if type(receivers) == 'number' and receivers > 0 then
     break -- without a receiver, this waiter is gone: wake the next one

@@ -12,6 +12,47 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
+// buildReport calls work, which must stop when its context ends.
+func buildReport(
+	ctx context.Context, client *redis.Client,
+	work func(context.Context) error,
+) error {
+	lock := renewal.New(client, "report")
+	waitCtx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()                                            // this time limit applies only to the wait
+	if err := lock.Lock(waitCtx, 3*time.Second); err != nil { // TTL: 3s
+		return err
+	}
+	err := work(lock.Context()) // this context ends if the lock is lost
+	// ErrLost or ErrNotHeld: another process may have worked, too.
+	return errors.Join(err, lock.Unlock(ctx))
+}
+
+func Example_buildReport() {
+	server, err := miniredis.Run()
+	if err != nil {
+		panic(err)
+	}
+	defer server.Close()
+	client := redis.NewClient(&redis.Options{Addr: server.Addr()})
+	defer client.Close()
+
+	fmt.Println(buildReport(context.Background(), client, func(ctx context.Context) error {
+		fmt.Println("building the report")
+		return ctx.Err()
+	}))
+	err = buildReport(context.Background(), client, func(ctx context.Context) error {
+		server.Del("lock:{report}") // the next renewal detects it
+		<-ctx.Done()
+		return ctx.Err()
+	})
+	fmt.Println("lost:", errors.Is(err, renewal.ErrLost))
+	// Output:
+	// building the report
+	// <nil>
+	// lost: true
+}
+
 func Example() {
 	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
 	if err != nil {

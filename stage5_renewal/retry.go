@@ -14,40 +14,37 @@ const maxSleep = 10 * time.Second
 // retryPolicy decides when a waiter that is not woken sends its next request, and when it
 // gives up.
 type retryPolicy struct {
-	lease        *lease
-	requests     int
+	lease        *leaseInfo
+	retried      bool      // the latest request is not the first one
 	failingSince time.Time // when the first of the latest failed requests was sent; zero after a reply
 }
 
-// next returns when the next request is due, or the error that ends the wait. The arguments
-// describe the last request. The delay counts from sent, because the process can be paused
-// before it reads the reply.
-func (p *retryPolicy) next(sent time.Time, queued bool, left time.Duration, err error) (due time.Time, _ error) {
-	p.requests++
-	if err != nil {
-		return p.afterFailure(sent, err)
-	}
+// afterRefusal returns the delay after a request that found the lock held. retryIn is the delay
+// that lock.lua has suggested.
+func (p *retryPolicy) afterRefusal(retryIn time.Duration, subscribed bool) time.Duration {
+	p.retried = true
 	p.failingSince = time.Time{}
 	p.lease.lastErr.Store(nil)
-	if !queued { // not subscribed yet, or not permitted to subscribe: no release wakes us
-		left = min(left, p.lease.ttl/10)
+	if !subscribed { // not yet, or it is not permitted: no release wakes us
+		retryIn = min(retryIn, p.lease.ttl/10)
 	}
-	return sent.Add(min(left, maxSleep)), nil
+	return min(retryIn, maxSleep)
 }
 
-// afterFailure tries again soon: the next request finds out whether Redis executed this one.
-// It gives up if Redis rejects the first request, if the client is closed, or if all requests
-// have failed for one TTL.
-func (p *retryPolicy) afterFailure(sent time.Time, err error) (due time.Time, _ error) {
+// givesUp records a failed request, and reports whether the wait ends. It does if Redis rejects
+// the first request, if the client is closed, or if all requests have failed for one TTL.
+// Otherwise the next request finds out whether Redis executed this one.
+func (p *retryPolicy) givesUp(sent time.Time, err error) bool {
 	if p.failingSince.IsZero() {
 		p.failingSince = sent
 	}
-	rejected := p.requests == 1 && errors.As(err, new(redis.Error))
+	rejected := !p.retried && errors.As(err, new(redis.Error))
 	if rejected || errors.Is(err, redis.ErrClosed) || time.Since(p.failingSince) > p.lease.ttl {
-		return time.Time{}, err
+		return true
 	}
+	p.retried = true
 	p.lease.lastErr.Store(&err)
-	return sent.Add(retryDelay(p.lease.ttl)), nil
+	return false
 }
 
 // retryDelay is the time between a failed command and its repetition.

@@ -21,8 +21,8 @@ var (
 	ErrHeld = errors.New("lock: already held by this *Lock, Unlock it first")
 	// ErrBusy: another call on this *Lock is running. One *Lock is one holder.
 	ErrBusy = errors.New("lock: another call on this *Lock is running")
-	// ErrInvalid: the client is nil or a redis.Ring, the name is empty or has braces, or the TTL
-	// is under 1ms.
+	// ErrInvalid: the name is empty or has braces, the TTL is under 1ms, or the client is nil,
+	// a redis.Ring or a redis.MultiDBClient.
 	ErrInvalid = errors.New("lock: invalid input")
 )
 
@@ -33,16 +33,15 @@ func key(name string) string { return "lock:{" + name + "}" }
 // checkInput returns an error that wraps ErrInvalid, or the error of ctx if it has ended.
 func checkInput(ctx context.Context, client redis.UniversalClient, name string, ttl time.Duration) error {
 	switch {
-	case client == nil || reflect.ValueOf(client).Kind() == reflect.Pointer && reflect.ValueOf(client).IsNil():
-		return fmt.Errorf("%w: the client is nil", ErrInvalid)
-	case reflect.TypeOf(client) == reflect.TypeFor[*redis.Ring]():
-		return fmt.Errorf("%w: the client is a redis.Ring, which can move a held lock to another server", ErrInvalid)
 	case name == "":
 		return fmt.Errorf("%w: the name is empty", ErrInvalid)
 	case strings.ContainsAny(name, "{}"):
 		return fmt.Errorf("%w: the name %q has braces, which mark the Cluster hash tag", ErrInvalid, name)
 	case ttl < time.Millisecond:
 		return fmt.Errorf("%w: a TTL of %v is under 1ms, the shortest that Redis counts", ErrInvalid, ttl)
+	}
+	if err := checkClientType(client); err != nil {
+		return err
 	}
 	return checkContext(ctx)
 }
@@ -56,11 +55,27 @@ func checkContext(ctx context.Context) error {
 
 // explain names the version that a server needs if it does not know a command of the lock.
 func explain(err error) error {
-	switch {
-	case redis.HasErrorPrefix(err, "syntax error"):
+	if redis.HasErrorPrefix(err, "syntax error") {
 		return fmt.Errorf("lock: SET with NX and GET needs Redis 7.0: %w", err)
-	case err != nil && strings.Contains(err.Error(), "Unknown Redis command"):
-		return fmt.Errorf("lock: LPOS needs Redis 6.0.6: %w", err)
 	}
 	return err
+}
+
+// checkClientType rejects a nil client, and one with which two processes could hold the lock on
+// different servers. It does not look into a type that wraps a client.
+func checkClientType(client redis.UniversalClient) error {
+	value := reflect.Indirect(reflect.ValueOf(client))
+	if !value.IsValid() {
+		return fmt.Errorf("%w: the client is nil", ErrInvalid)
+	}
+	if choosesItsServer(value.Type().PkgPath(), value.Type().Name()) {
+		return fmt.Errorf("%w: the client is a %v, which can move a held lock to another server", ErrInvalid, value.Type())
+	}
+	return nil
+}
+
+// choosesItsServer reports whether a type is a client of go-redis that turns to another server if
+// it cannot reach one. It compares names, because only go-redis 9.24 and later have MultiDBClient.
+func choosesItsServer(pkgPath, name string) bool {
+	return pkgPath == reflect.TypeFor[redis.Ring]().PkgPath() && (name == "Ring" || name == "MultiDBClient")
 }

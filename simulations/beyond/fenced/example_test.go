@@ -17,28 +17,24 @@ type account struct {
 	balance int
 }
 
-// pay withdraws 30 for the payment id. Its read registers the fencing token, so the write succeeds
-// only if no other holder has changed the balance since. After ErrStale the bank may have been
-// asked already: call pay again with the same id.
-func pay(ctx context.Context, lock *fenced.Lock, a *account, id string) error {
+// withdraw takes amount from the account. Its read registers the fencing token, so the write
+// succeeds only if no newer holder has read or written since. The write is its only effect: after
+// ErrStale nothing has changed, and the caller can try again.
+func withdraw(ctx context.Context, lock *fenced.Lock, a *account, amount int) error {
 	if err := lock.Lock(ctx, 10*time.Second); err != nil {
 		return err
 	}
-	defer lock.Unlock(ctx)
+	defer lock.Unlock(ctx) // its error does not matter: the store decides whether the write counts
 	token := lock.FencingToken()
 	var balance int
 	if err := a.Read(token, func() { balance = a.balance }); err != nil {
 		return err
 	}
-	if err := askTheBank(lock.Context(), id); err != nil {
-		return err
+	if balance < amount {
+		return fmt.Errorf("the balance is only %d", balance)
 	}
-	return a.Write(token, func() { a.balance = balance - 30 })
+	return a.Write(token, func() { a.balance = balance - amount })
 }
-
-// askTheBank stands for a call to another service, which a fencing token does not protect. The
-// bank has to recognize a repeated request by its idempotency key.
-func askTheBank(ctx context.Context, idempotencyKey string) error { return ctx.Err() }
 
 // start starts an embedded Redis, so that the example needs no server.
 func start() (*miniredis.Miniredis, *redis.Client) {
@@ -55,11 +51,14 @@ func ExampleLock() {
 	defer client.Close()
 
 	savings := &account{balance: 100}
-	err := pay(context.Background(), fenced.New(client, "account:42"), savings, "payment:7")
-	fmt.Println(savings.balance, err)
+	for range 2 {
+		err := withdraw(context.Background(), fenced.New(client, "account:42"), savings, 70)
+		fmt.Println(savings.balance, err)
+	}
 
 	// Output:
-	// 70 <nil>
+	// 30 <nil>
+	// 30 the balance is only 30
 }
 
 // A and B read the same balance. B's read registers token 2, so the store refuses A's write although

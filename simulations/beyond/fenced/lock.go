@@ -24,76 +24,81 @@ type Lock struct {
 	client   redis.UniversalClient
 	name     string
 	busy     sync.Mutex // locked while a call runs
-	lease    *lease     // acquired, or possibly acquired after an error
-	held     bool       // acquired for certain
+	state    lockState
+	lease    *leaseInfo // the current acquisition, unless the state is idle
 	watchdog atomic.Pointer[watchdog]
 }
 
 // extend renews the lease, and reports whether the key still had our token. The watchdog
 // calls it while the lock is held: see renewLoop.
-func (l *Lock) extend(ctx context.Context, lease *lease) (bool, error) {
-	return extend.Run(ctx, l.client, []string{key(l.name)}, lease.token, lease.ttl.Milliseconds()).Bool()
+func (l *Lock) extend(ctx context.Context, lease *leaseInfo) (bool, error) {
+	keys := []string{key(l.name)}
+	return extendScript.Run(ctx, l.client, keys, lease.token, lease.ttl.Milliseconds()).Bool()
 }
 
-// request returns 0 if the lock is ours now, and otherwise how long another still holds it.
-// With queue, it also joins the queue of waiters that Unlock wakes.
-func (l *Lock) request(ctx context.Context, lease *lease, queue bool) (left time.Duration, err error) {
-	var sent time.Time
-	reply, err := l.untilMoved(ctx, lease.ttl, func() *redis.Cmd {
-		sent = time.Now()
-		return lock.Run(ctx, l.client, l.lockKeys(), lease.token, lease.ttl.Milliseconds(), queue)
-	}).Int64Slice()
+// request runs lock.lua once. It returns 0 if the lock is ours now, and
+// otherwise when to try again. A waiter that is subscribed also joins the
+// queue of waiters that Unlock wakes.
+func (l *Lock) request(
+	ctx context.Context, lease *leaseInfo, subscribed bool,
+) (retryIn time.Duration, err error) {
+	reply, sent := l.run(ctx, lease.ttl, lockScript, l.lockKeys(),
+		lease.token, lease.ttl.Milliseconds(), subscribed)
+	lease.sent = sent
+	numbers, err := reply.Int64Slice()
 	if err != nil {
-		return 0, explain(err)
+		return 0, explainLPOS(err)
 	}
-	if len(reply) == 2 { // the lock is ours
-		lease.fence = reply[1]
-		if !lease.grant(sent) {
-			err = ErrLost // the reply took longer than the lease
-		}
+	if len(numbers) == 2 { // the lock is ours
+		lease.fence = numbers[1]
 	}
-	return time.Duration(reply[0]) * time.Millisecond, err
+	return time.Duration(numbers[0]) * time.Millisecond, nil
 }
 
 // release deletes the key if it is ours, leaves the queue, and stores a receipt, which lasts
 // as long as the client may send this again: one TTL, and at least a second.
-func (l *Lock) release(ctx context.Context, lease *lease) (deleted int64, err error) {
+func (l *Lock) release(ctx context.Context, lease *leaseInfo) (deleted int64, err error) {
 	limit := max(lease.ttl, time.Second)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
-	return l.untilMoved(ctx, limit, func() *redis.Cmd {
-		return unlock.Run(ctx, l.client, l.unlockKeys(lease), lease.token, limit.Milliseconds())
-	}).Int64()
+	reply, _ := l.run(ctx, limit, unlockScript, l.unlockKeys(lease), lease.token, limit.Milliseconds())
+	return reply.Int64()
 }
 
-// wait sends requests until the lock is ours. In between, it sleeps until a release wakes it,
-// until the holder's lease has ended (a crashed holder wakes no waiter), or until ctx ends.
-func (l *Lock) wait(ctx context.Context, lease *lease) (bool, error) {
+// wait sends requests until the lock is ours. In between, it sleeps until
+// a release wakes it, until the holder's lease has ended (a crashed holder
+// wakes no waiter), or until ctx ends.
+func (l *Lock) wait(ctx context.Context, lease *leaseInfo) (bool, error) {
 	wakeUps := l.newSubscription(lease)
 	defer wakeUps.close()
 	retry := retryPolicy{lease: lease}
 	for {
 		sent := time.Now()
-		left, err := l.request(ctx, lease, wakeUps.confirmed)
-		if err == nil && left == 0 {
+		retryIn, err := l.request(ctx, lease, wakeUps.subscribed)
+		switch {
+		case err == nil && retryIn == 0: // the lock is ours
 			return true, nil
-		}
-		due, err := retry.next(sent, wakeUps.confirmed, left, err)
-		if err != nil {
+		case err == nil: // another process holds it
+			retryIn = retry.afterRefusal(retryIn, wakeUps.subscribed)
+		case retry.givesUp(sent, err):
 			return false, err
+		default: // the request failed: try again soon
+			retryIn = retryDelay(lease.ttl)
 		}
-		if err := wakeUps.sleep(ctx, due); err != nil {
+		// Count from sent: the process may have been paused since then.
+		err = wakeUps.sleep(ctx, sent.Add(retryIn))
+		if err != nil {
 			return false, err
 		}
 	}
 }
 
-// lease is one acquisition, from before the first attempt until the release.
-type lease struct {
+// leaseInfo describes one acquisition, from before the first attempt until the release.
+type leaseInfo struct {
 	token   string
 	fence   int64
 	ttl     time.Duration         // in whole milliseconds, as sent
-	sent    time.Time             // just before the last command that granted it
+	sent    time.Time             // just before the last request, or the last successful renewal
 	lastErr atomic.Pointer[error] // why a waiter has no reply from Redis; nil after a reply
 }
 
@@ -106,11 +111,11 @@ func New(client redis.UniversalClient, name string) *Lock {
 }
 
 // TryLock acquires the lock and renews it every third of ttl. It returns false if another
-// process holds it. Errors: ErrInvalid, ErrHeld, that of ctx or Redis, or ErrLost if the reply
-// took as long as the lease. After the last two the lock may be ours: TryLock again, or Unlock.
+// process holds it. Errors: ErrInvalid, ErrHeld, that of ctx or Redis, or ErrLost if the lease
+// has ended before it returns. After the last two the lock may be ours: TryLock again, or Unlock.
 // The second call never shortens a lease that the first one has acquired.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	return l.runAttempt(ctx, ttl, l.try)
+	return l.acquire(ctx, ttl, l.try)
 }
 
 // Lock waits for the lock and acquires it like TryLock. The wait ends with ctx. A lock that is
@@ -118,7 +123,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // the key stays for one ttl. Errors: those of TryLock. While Redis does not reply, Lock
 // tries again for one ttl at most; if ctx ends meanwhile, it joins both errors.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
-	_, err := l.runAttempt(ctx, ttl, l.wait)
+	_, err := l.acquire(ctx, ttl, l.wait)
 	return err
 }
 
@@ -153,47 +158,46 @@ func (l *Lock) Unlock(ctx context.Context) error {
 		return ErrBusy
 	}
 	defer l.busy.Unlock()
-	if l.lease == nil {
+	if l.state == idle {
 		return ErrNotHeld
 	}
-	lost := l.watchdog.Load().stop()
-	l.held = true // until Redis replies
+	var lost error
+	if w := l.watchdog.Load(); w != nil { // there is none after a failed attempt
+		lost = w.stop()
+	}
+	l.state = releasing
 	deleted, err := l.release(ctx, l.lease)
 	if err != nil {
 		return errors.Join(err, lost)
 	}
-	l.lease = nil
-	l.held = false
+	l.state = idle
 	if deleted == 0 {
 		return errors.Join(ErrNotHeld, lost)
 	}
 	return lost
 }
 
-// runAttempt makes the attempt, which is l.try or l.wait, and stores its result.
-func (l *Lock) runAttempt(ctx context.Context, ttl time.Duration, attempt attempt) (bool, error) {
+// acquire makes the attempt, which is l.try or l.wait, and stores the new state.
+func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attemptFunc) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
 	}
 	defer l.busy.Unlock()
-	if l.held {
+	if l.state == held || l.state == releasing {
 		return false, ErrHeld
 	}
-	if err := checkInput(ctx, l.client, l.name, ttl); err != nil {
+	err := checkInput(ctx, l.client, l.name, ttl)
+	if err != nil {
 		return false, err
 	}
-	if l.lease == nil {
-		l.lease = &lease{token: rand.Text()}
+	if l.state == idle {
+		l.lease = &leaseInfo{token: rand.Text()}
 	}
 	l.lease.ttl = ttl.Truncate(time.Millisecond)
 	l.watchdog.Store(nil)
-	taken, keep, err := l.attemptAsync(ctx, l.lease, attempt)
-	if taken {
+	l.state, err = l.attemptAsync(ctx, l.lease, attempt)
+	if l.state == held {
 		l.watchdog.Store(l.startWatchdog(ctx, l.lease))
 	}
-	if !keep {
-		l.lease = nil
-	}
-	l.held = taken
-	return taken, err
+	return l.state == held, err
 }

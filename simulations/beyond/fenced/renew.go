@@ -17,7 +17,7 @@ type watchdog struct {
 
 // startWatchdog starts renewLoop when the first renewal is due, so short work needs no goroutine.
 // The watchdog keeps the values of ctx, but not its end, which limited only the wait.
-func (l *Lock) startWatchdog(ctx context.Context, lease *lease) *watchdog {
+func (l *Lock) startWatchdog(ctx context.Context, lease *leaseInfo) *watchdog {
 	w := &watchdog{done: make(chan struct{}), fence: lease.fence}
 	w.ctx, w.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
 	w.start = time.AfterFunc(time.Until(lease.sent.Add(lease.ttl/3)), func() {
@@ -27,38 +27,39 @@ func (l *Lock) startWatchdog(ctx context.Context, lease *lease) *watchdog {
 	return w
 }
 
-// renewLoop renews the lease now, and then every third of its TTL. A renewal does not wait for
-// the reply to the previous one, whose connection may be dead. The expiry timer does not depend
-// on replies: it cancels Context when the last lease that Redis granted is over.
-func (l *Lock) renewLoop(w *watchdog, lease *lease) {
-	expiry := time.AfterFunc(time.Until(lease.validUntil()), func() { w.cancel(ErrLost) })
+// renewLoop renews the lease now, and then every third of its TTL. It
+// cancels w.ctx, the holder's context, as soon as the lock is lost.
+func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
+	// This timer ends the context even if Redis never replies.
+	lose := func() { w.cancel(ErrLost) }
+	expiry := time.AfterFunc(time.Until(lease.validUntil()), lose)
 	defer expiry.Stop()
 	next := time.NewTimer(0)
 	defer next.Stop()
-	replies := make(chan reply)
+	replies := make(chan renewalReply)
 	for {
 		select {
-		case <-next.C:
+		case <-next.C: // do not wait for the reply: it may never come
 			next.Reset(lease.ttl / 3)
 			go l.renewOnce(w.ctx, lease, lease.validUntil(), replies)
 		case reply := <-replies:
 			switch {
-			case reply.err != nil: // the next renewal may succeed before the lease expires
-			case !reply.extended:
-				w.cancel(ErrLost)
-			case lease.grant(reply.sent):
+			case reply.err != nil: // the next renewal may still be in time
+			case !reply.extended: // the key no longer has our token
+				lose()
+			case lease.grant(reply.sent): // the new lease is valid
 				expiry.Reset(time.Until(lease.validUntil()))
-			default:
-				w.cancel(ErrLost) // the reply came after the lease had ended
+			default: // the reply came after the new lease had ended
+				lose()
 			}
-		case <-w.ctx.Done():
+		case <-w.ctx.Done(): // the lock is released or lost
 			return
 		}
 	}
 }
 
-// reply is the result of one renewal request.
-type reply struct {
+// renewalReply is the result of one renewal request.
+type renewalReply struct {
 	sent     time.Time
 	extended bool
 	err      error
@@ -66,13 +67,13 @@ type reply struct {
 
 // renewOnce sends one renewal. Its time limit is the end of the current lease, and not the end
 // of the lease that it requests.
-func (l *Lock) renewOnce(ctx context.Context, lease *lease, validUntil time.Time, replies chan<- reply) {
+func (l *Lock) renewOnce(ctx context.Context, lease *leaseInfo, validUntil time.Time, replies chan<- renewalReply) {
 	limited, cancel := context.WithDeadline(ctx, validUntil)
 	defer cancel()
 	sent := time.Now()
 	extended, err := l.extend(limited, lease)
 	select {
-	case replies <- reply{sent, extended, err}:
+	case replies <- renewalReply{sent, extended, err}:
 	case <-ctx.Done():
 	}
 }
@@ -80,9 +81,6 @@ func (l *Lock) renewOnce(ctx context.Context, lease *lease, validUntil time.Time
 // stop ends the watchdog, and returns ErrLost if the lock was lost before. It does not wait for a
 // command that is still running: without the token in Redis, that renews nothing.
 func (w *watchdog) stop() error {
-	if w == nil {
-		return nil
-	}
 	w.cancel(ErrNotHeld)
 	if w.start.Stop() {
 		close(w.done)
@@ -94,20 +92,27 @@ func (w *watchdog) stop() error {
 	return nil
 }
 
-// validUntil counts the lease from before the command was sent, so that it ends here before
-// it ends in Redis. One percent is reserved for clocks that run at different speeds.
-func (le *lease) validUntil() time.Time { return le.sent.Add(le.ttl - le.ttl/100) }
+// validUntil counts the lease from before the command was sent, so that
+// it ends here before it ends in Redis. One percent is reserved for clocks
+// that run at different speeds.
+func (lease *leaseInfo) validUntil() time.Time {
+	return lease.sent.Add(lease.ttl - lease.ttl/100)
+}
+
+// valid reports whether a lease that Redis has granted still lasts.
+func (lease *leaseInfo) valid() bool { return time.Now().Before(lease.validUntil()) }
 
 // grant records a lease that was requested at sent, and reports whether the latest one is still
 // valid. Replies can arrive in another order than the requests were sent.
-func (le *lease) grant(sent time.Time) bool {
-	if sent.After(le.sent) {
-		le.sent = sent
+func (lease *leaseInfo) grant(sent time.Time) bool {
+	if sent.After(lease.sent) {
+		lease.sent = sent
 	}
-	return time.Now().Before(le.validUntil())
+	return lease.valid()
 }
 
-// ErrLost is the cause with which Context ends when the lease could not be renewed.
+// ErrLost is the cause with which Context ends when the lease could not be renewed. TryLock and
+// Lock return it if the lease has ended before they could return.
 var ErrLost = errors.New("lock: lost, the lease could not be kept")
 
 // notHeldContext is the Context of a Lock that is not held.

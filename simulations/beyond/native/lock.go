@@ -29,17 +29,22 @@ type Lock struct {
 	delex  bool       // the server has this command
 }
 
-// acquire creates the key with our token and its lease, unless the key exists.
-func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
-	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) { // the key was free
+// acquire creates the key with our token and its lease, unless the key
+// exists. With GET, SET returns the value that the key had before.
+func (l *Lock) acquire(
+	ctx context.Context, token string, ttl time.Duration,
+) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
+		"NX", "PX", ttl.Milliseconds(), "GET").Text()
+	if errors.Is(err, redis.Nil) { // the key was free, and is ours now
 		return true, nil
 	}
-	return owner == token, err // the key has our token if the client sent SET twice
+	return owner == token, err // a key with our token is ours
 }
 
-// release compares the token and deletes the key in one step.
-func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+// release compares the token and deletes the key in one step. It returns
+// how many keys it deleted: 1 or 0.
+func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	return l.client.Do(ctx, "DELEX", key(l.name), "IFEQ", token).Int64()
 }
 
@@ -74,7 +79,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		}
 		l.delex = true
 	}
-	taken, err := l.acquire(ctx, token, ttl)
+	taken, err := l.acquire(ctx, token, ttl) // also true if the client sent SET twice
 	if err != nil {
 		return false, explain(err)
 	}

@@ -21,8 +21,8 @@ var (
 	ErrHeld = errors.New("lock: already held by this *Lock, Unlock it first")
 	// ErrBusy: another call on this *Lock is running. One *Lock is one holder.
 	ErrBusy = errors.New("lock: another call on this *Lock is running")
-	// ErrInvalid: a client is missing, nil, repeated or a redis.Ring, the name is empty or has
-	// braces, or the TTL is under 1ms.
+	// ErrInvalid: a client is missing, nil, repeated, a redis.Ring or a redis.MultiDBClient, the
+	// name is empty or has braces, or the TTL is under 1ms.
 	ErrInvalid = errors.New("lock: invalid input")
 )
 
@@ -32,13 +32,14 @@ func key(name string) string { return "lock:{" + name + "}" }
 
 // checkInput returns an error that wraps ErrInvalid, or the error of ctx if it has ended.
 func checkInput(ctx context.Context, nodes []*node, name string, ttl time.Duration) error {
+	for _, n := range nodes {
+		if err := checkClientType(n.client); err != nil {
+			return err
+		}
+	}
 	switch {
 	case len(nodes) == 0:
 		return fmt.Errorf("%w: there is no client", ErrInvalid)
-	case slices.ContainsFunc(nodes, isNil):
-		return fmt.Errorf("%w: a client is nil", ErrInvalid)
-	case slices.ContainsFunc(nodes, isRing):
-		return fmt.Errorf("%w: a client is a redis.Ring, and each node must be one server", ErrInvalid)
 	case hasDuplicate(nodes):
 		return fmt.Errorf("%w: a client is there twice, each node needs its own", ErrInvalid)
 	case name == "":
@@ -51,14 +52,23 @@ func checkInput(ctx context.Context, nodes []*node, name string, ttl time.Durati
 	return checkContext(ctx)
 }
 
-func isNil(n *node) bool {
-	value := reflect.ValueOf(n.client)
-	return !value.IsValid() || value.Kind() == reflect.Pointer && value.IsNil()
+// checkClientType rejects a nil client, and one with which two processes could hold the lock on
+// different servers. It does not look into a type that wraps a client.
+func checkClientType(client redis.UniversalClient) error {
+	value := reflect.Indirect(reflect.ValueOf(client))
+	if !value.IsValid() {
+		return fmt.Errorf("%w: the client is nil", ErrInvalid)
+	}
+	if choosesItsServer(value.Type().PkgPath(), value.Type().Name()) {
+		return fmt.Errorf("%w: the client is a %v, which can move a held lock to another server", ErrInvalid, value.Type())
+	}
+	return nil
 }
 
-func isRing(n *node) bool {
-	_, ring := n.client.(*redis.Ring)
-	return ring
+// choosesItsServer reports whether a type is a client of go-redis that turns to another server if
+// it cannot reach one. It compares names, because only go-redis 9.24 and later have MultiDBClient.
+func choosesItsServer(pkgPath, name string) bool {
+	return pkgPath == reflect.TypeFor[redis.Ring]().PkgPath() && (name == "Ring" || name == "MultiDBClient")
 }
 
 func hasDuplicate(nodes []*node) bool {
