@@ -10,7 +10,7 @@ var mutants = []mutant{
 	{"a store that compares only for equality", "fenced/store.go", "token < max(s.newest, 1)", "token == s.newest", "./fenced", "TestStoreRefusesOlderTokens"},
 	{"a store that forgets", "fenced/store.go", "	s.newest = token\n", "", "./fenced", "TestStoreRefusesOlderTokens"},
 	{"a read that registers no token", "fenced/store.go", "return s.access(token, read)", "read(); return nil", "./fenced", "TestWithdrawalsWithTokenOnReadsAndWrites"},
-	{"a late request shortens the lease", "fenced/lock.lua", "redis.call('PTTL', KEYS[1]) < tonumber(ARGV[2])", "true", ".", "TestLateRequestNeverShortensTheLease"},
+	{"a late request shortens the lease", "fenced/lock.lua", "redis.call('PTTL', KEYS[1]) < ttl", "true", ".", "TestLateRequestNeverShortensTheLease"},
 	{"a reply does not end an outage", "fenced/retry.go", "p.failingSince = time.Time{}", "", ".", "TestSingleFailuresDoNotEndAWait"},
 	{"a closed client is tried again", "fenced/subscription.go", "return redis.ErrClosed", "<-time.After(time.Until(due))", ".", "TestClosedClientEndsAWait"},
 	{"an overdue waiter is never confirmed", "fenced/subscription.go", "len(s.events) > 0", "false", ".", "TestSlowWaiterJoinsTheQueue"},

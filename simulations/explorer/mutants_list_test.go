@@ -60,10 +60,10 @@ var mutants = []mutant{
 	}},
 	{"EXPIRE in a second command", 4, judge.NoOrphan, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"lock.lua", ", 'PX', ARGV[2])", ")"},
-		{"lock.go", "return time.Duration(ms) * time.Millisecond, explain(err)", `if err == nil && ms == 0 {
+		{"lock.go", "return time.Duration(ms) * time.Millisecond, explainLPOS(err)", `if err == nil && ms == 0 {
 		err = l.client.PExpire(ctx, key(l.name), lease.ttl).Err()
 	}
-	return time.Duration(ms) * time.Millisecond, explain(err)`},
+	return time.Duration(ms) * time.Millisecond, explainLPOS(err)`},
 	}},
 	{"a new token on a retry", 4, judge.NoOrphan, explorer.Bounds{Faults: 1}, []edit{
 		{"retry.go", "p.lease.lastErr.Store(&err)\n", "p.lease.lastErr.Store(&err)\n\tp.lease.token = rand.Text()\n"},
@@ -84,24 +84,22 @@ var mutants = []mutant{
 		{"unlock.lua", "redis.pcall('PUBLISH', KEYS[1] .. ':' .. waiter, '')", "1"},
 	}},
 	{"a waiter does not ask again when it can hear", 4, judge.BoundedWait, explorer.Bounds{}, []edit{
-		{"subscription.go", "events <-chan any", "events <-chan *redis.Message"},
-		{"subscription.go", "s.events = s.pubsub.ChannelWithSubscriptions()", "s.events, s.confirmed = s.pubsub.Channel(), true"},
-		{"retry.go", "if !queued {", "if false {"},
+		{"subscription.go", "ChannelWithSubscriptions()", "Channel()"},
+		{"subscription.go", "go s.receive(ctx)", "go s.receive(ctx)\n\t\ts.subscribed = true"},
+		{"retry.go", "if !subscribed {", "if false {"},
 	}},
 	{"in the queue before it can hear", 4, judge.BoundedWait, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
-		{"subscription.go", "&subscription{", "&subscription{confirmed: true, "},
-		{"subscription.go", "events <-chan any", "events <-chan *redis.Message"},
+		{"subscription.go", "&subscription{", "&subscription{subscribed: true, "},
 		{"subscription.go", "ChannelWithSubscriptions()", "Channel()"},
 	}},
 	{"a wake-up for a waiter that died", 4, judge.BoundedWait, explorer.Bounds{Actors: 3, Expiries: -1, Faults: 1}, []edit{
 		{"unlock.lua", "if type(receivers) == 'number' and receivers > 0 then", "if receivers then"},
 	}},
 	{"a waiter sleeps past its budget", 4, judge.BoundedWait, explorer.Bounds{}, []edit{
-		{"lock.go", "l.runAttempt(ctx, ttl, l.wait)", "l.runAttempt(context.WithoutCancel(ctx), ttl, l.wait)"},
+		{"lock.go", "l.acquire(ctx, ttl, l.wait)", "l.acquire(context.WithoutCancel(ctx), ttl, l.wait)"},
 	}},
 	{"a waiter sleeps from the reply on", 4, judge.BoundedWait, explorer.Bounds{Faults: 1}, []edit{
-		{"lock.go", "retry.next(sent,", "retry.next(time.Now(),"},
-		{"lock.go", "\t\tsent := time.Now()\n", ""},
+		{"lock.go", "sent.Add(retryIn)", "time.Now().Add(retryIn)"},
 	}},
 
 	// Renewal.
@@ -114,8 +112,8 @@ var mutants = []mutant{
 	}},
 	{"renewal never ends", 5, judge.NoOrphan, explorer.Bounds{}, []edit{
 		{"renew.go", "\tw.cancel(ErrNotHeld)\n\tif w.start.Stop() {\n\t\tclose(w.done)\n\t}\n\t<-w.done\n", ""},
-		{"renew.go", "func() { w.cancel(ErrLost) }", "func() {}"},
-		{"renew.go", "\t\t\t\tw.cancel(ErrLost)\n\t\t\tcase lease", "\t\t\tcase lease"},
+		{"renew.go", "validUntil()), lose)", "validUntil()), func() {})"},
+		{"renew.go", "\t\t\t\tlose()\n\t\t\tcase lease", "\t\t\tcase lease"},
 		{"renew.go", "context.WithDeadline(ctx, validUntil)", "context.WithCancel(ctx)"},
 	}},
 	{"renewal adds to the old TTL", 5, judge.NoOrphan, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
@@ -125,22 +123,21 @@ var mutants = []mutant{
 		{"lock.go", "lease.ttl.Milliseconds()).Bool()", "int64(lease.ttl.Hours())).Bool()"},
 	}},
 	{"a renewal that failed counts", 5, judge.Told, explorer.Bounds{Faults: 1}, []edit{
-		{"renew.go", "case reply.err != nil: // the next renewal may succeed before the lease expires", "case reply.err != nil:\n\t\t\t\texpiry.Reset(lease.ttl)"},
+		{"renew.go", "case reply.err != nil: // the next renewal may still be in time", "case reply.err != nil:\n\t\t\t\texpiry.Reset(lease.ttl)"},
 	}},
 	{"a loss is told at the next renewal only", 5, judge.Told, explorer.Bounds{}, []edit{
-		{"renew.go", "func() { w.cancel(ErrLost) }", "func() {}"},
+		{"renew.go", "validUntil()), lose)", "validUntil()), func() {})"},
 		{"renew.go", "context.WithDeadline(ctx, validUntil)", "context.WithTimeout(ctx, lease.ttl)"},
 	}},
 	{"validity from the reply on", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
-		{"lock.go", "!lease.grant(sent)", "!lease.grant(time.Now())"},
-		{"lock.go", "\tvar sent time.Time\n", ""},
-		{"lock.go", "\t\tsent = time.Now()\n", ""},
+		{"lock.go", "reply, sent :=", "reply, _ :="},
+		{"lock.go", "lease.sent = sent", "lease.sent = time.Now()"},
 	}},
 	{"a grant that came too late", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
-		{"lock.go", "err = ErrLost // the reply took longer than the lease", ""},
+		{"attempt.go", "case !lease.valid():", "case false:"},
 	}},
 	{"a late request shortens the next lease", 5, judge.OwnerOnly, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
-		{"lock.lua", "if not owner or redis.call('PTTL', KEYS[1]) < tonumber(ARGV[2]) then", "if true then"},
+		{"lock.lua", "if not owner or redis.call('PTTL', KEYS[1]) < ttl then", "if true then"},
 	}},
 	{"a renewal counts from its reply", 5, judge.Told, explorer.Bounds{Faults: 1, OnlyFaults: "z"}, []edit{
 		{"renew.go", "lease.grant(reply.sent)", "lease.grant(time.Now())"},
