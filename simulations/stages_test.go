@@ -55,6 +55,17 @@ func TestSharedFunctionsAreIdentical(t *testing.T) {
 	}
 }
 
+// The quorum checks each of its clients as the stages check theirs.
+func TestQuorumRejectsTheSameClients(t *testing.T) {
+	for _, function := range []string{"checkClientType", "choosesItsServer"} {
+		want, err := excerpt.Function("../stage1_setnx", function)
+		require.NoError(t, err)
+		got, err := excerpt.Function("beyond/quorum", function)
+		require.NoError(t, err)
+		require.Equal(t, want, got)
+	}
+}
+
 // With a controlled clock, the lease can be compared to the millisecond.
 func TestLeaseIsTTL(t *testing.T) {
 	for _, stage := range Stages() {

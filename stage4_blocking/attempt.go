@@ -43,8 +43,8 @@ func (l *Lock) attemptAsync(ctx context.Context, lease *leaseInfo, attempt attem
 	}
 }
 
-// stateAfter returns the state and the error after an attempt. It checks the lease just before
-// the call returns, because a slow reply or a pause of the process can have used it up.
+// stateAfter returns the state and the error after an attempt. It checks the lease again just
+// before the call returns, because the process can have been paused since the reply.
 func stateAfter(lease *leaseInfo, taken bool, err error) (lockState, error) {
 	switch {
 	case err != nil:

@@ -48,6 +48,9 @@ func (l *Lock) request(
 		lease.token, lease.ttl.Milliseconds(), subscribed)
 	lease.sent = sent
 	ms, err := reply.Int64()
+	if err == nil && ms == 0 && !lease.valid() {
+		return 0, ErrLost // the reply took longer than the lease
+	}
 	return time.Duration(ms) * time.Millisecond, explainLPOS(err)
 }
 

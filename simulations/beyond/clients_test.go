@@ -31,6 +31,23 @@ func TestRingIsRejected(t *testing.T) {
 	}
 }
 
+// MultiDBClient is a user's wrapper, which only has the name of a rejected client.
+type MultiDBClient struct{ redis.UniversalClient }
+
+func TestWrappedClientIsAccepted(t *testing.T) {
+	for _, subject := range beyond.Columns() {
+		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+			for _, client := range []redis.UniversalClient{MultiDBClient{connect()}, &MultiDBClient{connect()}} {
+				lock := subject.Holder([]redis.UniversalClient{client}, "order")
+				taken, err := lock.TryLock(t.Context(), time.Second)
+				require.NoError(t, err, subject.Name)
+				require.True(t, taken, subject.Name)
+				require.NoError(t, lock.Unlock(t.Context()), subject.Name)
+			}
+		})
+	}
+}
+
 // tryAgain is the error of a script with several keys while a Cluster moves their slot to another node.
 type tryAgain struct{}
 

@@ -50,7 +50,7 @@ func TestExploreHolds(t *testing.T) {
 		{3, Bounds{Actors: 3, Expiries: 2}, 6018},
 		{3, Bounds{Faults: 1}, 2568},
 		{3, Bounds{Faults: 1, OnlyFaults: "ckqrs"}, 992},
-		{4, Bounds{}, 154},
+		{4, Bounds{}, 168},
 		{5, Bounds{}, 1388},
 	} {
 		report := Explore(t, simulations.Stages()[test.stage-1], test.bounds)

@@ -134,6 +134,7 @@ var mutants = []mutant{
 		{"lock.go", "lease.sent = sent", "lease.sent = time.Now()"},
 	}},
 	{"a grant that came too late", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
+		{"lock.go", "!lease.valid()", "false"},
 		{"attempt.go", "case !lease.valid():", "case false:"},
 	}},
 	{"a late request shortens the next lease", 5, judge.OwnerOnly, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{

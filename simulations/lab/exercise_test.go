@@ -117,7 +117,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	require.NoFileExists(t, filepath.Join(folder, "unlock.lua"))
 	require.Contains(t, run(nil, "reset", "3"), "nothing to reset")
 	text = run(nil, "compare", "3")
-	require.Contains(t, text, "+   return unlock.Run(")
+	require.Contains(t, text, "+   return unlockScript.Run(")
 	require.Contains(t, text, "The function explain is in input.go.")
 }
 

@@ -30,7 +30,9 @@ type Lock struct {
 }
 
 // acquire creates the key and sets its lease, unless the key exists.
-func (l *Lock) acquire(ctx context.Context, ttl time.Duration) (bool, error) {
+func (l *Lock) acquire(
+	ctx context.Context, ttl time.Duration,
+) (bool, error) {
 	// TODO: one command instead of two.
 	taken, err := l.client.Do(ctx, "SETNX", key(l.name), "held").Bool()
 	if err != nil || !taken {
@@ -40,7 +42,7 @@ func (l *Lock) acquire(ctx context.Context, ttl time.Duration) (bool, error) {
 }
 
 // release deletes the key.
-func (l *Lock) release(ctx context.Context) (deleted int64, err error) {
+func (l *Lock) release(ctx context.Context) (int64, error) {
 	return l.client.Del(ctx, key(l.name)).Result()
 }
 

@@ -33,12 +33,14 @@ type Lock struct {
 
 // acquire creates the key together with its lease, unless the key exists.
 // With a TTL, SetNX sends one command: SET with NX, and EX or PX.
-func (l *Lock) acquire(ctx context.Context, ttl time.Duration) (bool, error) {
+func (l *Lock) acquire(
+	ctx context.Context, ttl time.Duration,
+) (bool, error) {
 	return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()
 }
 
 // release deletes the key.
-func (l *Lock) release(ctx context.Context) (deleted int64, err error) {
+func (l *Lock) release(ctx context.Context) (int64, error) {
 	// TODO: delete the key only if it has our token. (acquire must store it there.)
 	return l.client.Del(ctx, key(l.name)).Result()
 }

@@ -34,8 +34,11 @@ type Lock struct {
 }
 
 // acquire creates the key with our token and its lease, unless the key exists.
-func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
-	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
+func (l *Lock) acquire(
+	ctx context.Context, token string, ttl time.Duration,
+) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
+		"NX", "PX", ttl.Milliseconds(), "GET").Text()
 	if errors.Is(err, redis.Nil) { // the key was free
 		return true, nil
 	}
@@ -43,7 +46,7 @@ func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bo
 }
 
 // release deletes the key if it had our token a moment ago.
-func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	// TODO: one script instead of GET, compare, DEL.
 	owner, err := l.client.Get(ctx, key(l.name)).Result()
 	if errors.Is(err, redis.Nil) { // the key is gone

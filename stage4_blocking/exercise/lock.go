@@ -24,7 +24,7 @@ import (
 
 //go:embed unlock.lua
 var unlockSource string
-var unlock = redis.NewScript(unlockSource)
+var unlockScript = redis.NewScript(unlockSource)
 
 // Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while TryLock
 // or Unlock is running on it returns ErrBusy and sends nothing.
@@ -38,8 +38,11 @@ type Lock struct {
 }
 
 // acquire creates the key with our token and its lease, unless the key exists.
-func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bool, error) {
-	owner, err := l.client.Do(ctx, "SET", key(l.name), token, "NX", "PX", ttl.Milliseconds(), "GET").Text()
+func (l *Lock) acquire(
+	ctx context.Context, token string, ttl time.Duration,
+) (bool, error) {
+	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
+		"NX", "PX", ttl.Milliseconds(), "GET").Text()
 	if errors.Is(err, redis.Nil) { // the key was free
 		return true, nil
 	}
@@ -47,8 +50,9 @@ func (l *Lock) acquire(ctx context.Context, token string, ttl time.Duration) (bo
 }
 
 // release compares the token and deletes the key in one step.
-func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
-	return unlock.Run(ctx, l.client, []string{key(l.name)}, token).Int64()
+func (l *Lock) release(ctx context.Context, token string) (int64, error) {
+	keys := []string{key(l.name)}
+	return unlockScript.Run(ctx, l.client, keys, token).Int64()
 }
 
 // New returns a Lock that is not held. TryLock reports invalid arguments.

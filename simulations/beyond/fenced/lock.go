@@ -51,6 +51,9 @@ func (l *Lock) request(
 	}
 	if len(numbers) == 2 { // the lock is ours
 		lease.fence = numbers[1]
+		if !lease.valid() {
+			return 0, ErrLost // the reply took longer than the lease
+		}
 	}
 	return time.Duration(numbers[0]) * time.Millisecond, nil
 }

@@ -38,6 +38,8 @@ type lease struct {
 	ttl       time.Duration // in whole milliseconds, as sent
 	sent      time.Time     // just before the first of the last commands that granted it
 	contacted []atomic.Bool // for each node: a command was sent to it, or may have been
+
+	endRequests context.CancelFunc // keeps a request from being sent after the release
 }
 
 // New returns a Lock that is not held. It needs one client for each node, usually three or
@@ -50,7 +52,8 @@ func New(clients []redis.UniversalClient, name string) *Lock {
 	return l
 }
 
-// TryLock acquires the lock on a majority of the nodes, and renews it every third of ttl. Each
+// TryLock acquires the lock on a majority of the nodes, and renews it every third of ttl. It
+// returns as soon as a majority has granted the lock; the other nodes may do so later. Each
 // node has a tenth of ttl to reply, and a second at most. TryLock returns false if others hold
 // too many nodes, or try at the same time; try again after a random delay. Errors: ErrInvalid,
 // ErrHeld, that of ctx, those of the nodes (such as ErrNoAnswer), or ErrLost if the lease had
@@ -67,13 +70,17 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if err := checkInput(ctx, l.nodes, l.name, ttl); err != nil {
 		return false, err
 	}
-	lease := &lease{rand.Text(), ttl.Truncate(time.Millisecond), time.Now(), make([]atomic.Bool, len(l.nodes))}
-	votes := l.runOnAll(ctx, lease, lock)
+	lease := &lease{
+		token: rand.Text(), ttl: ttl.Truncate(time.Millisecond), sent: time.Now(),
+		contacted: make([]atomic.Bool, len(l.nodes)),
+	}
+	votes := l.request(ctx, lease)
 	if l.granted(votes) && lease.grant(lease.sent) {
 		l.lease = lease
 		l.renew.Store(l.startRenewal(ctx, lease))
 		return true, nil
 	}
+	lease.endRequests()
 	l.runOnAll(ctx, lease, unlock)
 	switch {
 	case ctx.Err() != nil:
@@ -111,6 +118,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	if l.lease == nil {
 		return ErrNotHeld
 	}
+	l.lease.endRequests()
 	lost := l.renew.Load().stop()
 	votes := l.release(context.WithoutCancel(ctx), l.lease)
 	if !l.granted(votes) && !l.denied(votes) {

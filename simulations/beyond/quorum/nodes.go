@@ -46,19 +46,32 @@ type votes struct {
 	err     error // of all other nodes
 }
 
-// runOnAll runs a script on all nodes at once, and counts the replies within a tenth of the
-// lease, and a second at most, so that a node that is down does not delay the others. redis.io
-// recommends an even shorter time.
+// replyLimit is the time in which a node has to reply: a tenth of the lease, and a second at most,
+// so that a node that is down does not delay the others. redis.io recommends an even shorter time.
+func (le *lease) replyLimit() time.Duration { return min(le.ttl/10, time.Second) }
+
+// request asks all nodes for the lock, and returns as soon as a majority has granted it. The
+// other requests then continue, even if ctx ends, until their time limit or lease.endRequests.
+func (l *Lock) request(ctx context.Context, lease *lease) votes {
+	limited, cancel := context.WithTimeout(context.WithoutCancel(ctx), lease.replyLimit())
+	lease.endRequests = cancel
+	detach := context.AfterFunc(ctx, cancel)
+	defer detach()
+	return l.count(limited, l.send(limited, lease, lock), l.granted)
+}
+
+// runOnAll runs a script on all nodes at once, and counts the replies that arrive in time.
 func (l *Lock) runOnAll(ctx context.Context, lease *lease, script *redis.Script) votes {
-	ctx, cancel := context.WithTimeout(ctx, min(lease.ttl/10, time.Second))
+	ctx, cancel := context.WithTimeout(ctx, lease.replyLimit())
 	defer cancel()
-	return l.count(ctx, l.send(ctx, lease, script), len(l.nodes))
+	return l.count(ctx, l.send(ctx, lease, script), func(votes) bool { return false })
 }
 
 // release deletes the key where it has our token, and waits for the replies of a majority. It has
 // no time limit, because after a pause of the process all nodes would seem too slow.
 func (l *Lock) release(ctx context.Context, lease *lease) votes {
-	return l.count(ctx, l.send(ctx, lease, unlock), l.quorum())
+	majority := func(v votes) bool { return max(v.yes, v.no) >= l.quorum() }
+	return l.count(ctx, l.send(ctx, lease, unlock), majority)
 }
 
 // send starts a script on every node, and returns the channel of their votes.
@@ -103,13 +116,13 @@ func (n *node) run(ctx context.Context, script *redis.Script, key string, lease 
 	return script.Run(ctx, n.client, []string{key}, lease.token, lease.ttl.Milliseconds()).Bool()
 }
 
-// count returns when all nodes have replied, enough of them agree, or ctx ends.
-func (l *Lock) count(ctx context.Context, replies <-chan vote, enough int) (total votes) {
+// count returns when all nodes have replied, the votes are enough, or ctx ends.
+func (l *Lock) count(ctx context.Context, replies <-chan vote, enough func(votes) bool) (total votes) {
 	errs := make([]error, len(l.nodes))
 	for i := range errs {
 		errs[i] = ErrNoAnswer
 	}
-	for pending := len(l.nodes); pending > 0 && max(total.yes, total.no) < enough; pending-- {
+	for pending := len(l.nodes); pending > 0 && !enough(total); pending-- {
 		select {
 		case v := <-replies:
 			errs[v.node] = v.err

@@ -88,6 +88,7 @@ func (n nodes) keys() (count int) {
 func (p *process) take() {
 	p.t.Helper()
 	require.True(p.t, contract.Takes(p.t, p, ttl))
+	synctest.Wait() // TryLock returned after two replies; the third node executes it now
 }
 
 func (p *process) refused() {

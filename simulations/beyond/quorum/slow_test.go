@@ -3,6 +3,7 @@ package quorum_test
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -17,9 +18,9 @@ func TestSlowNode(t *testing.T) {
 		stop := a.wires[0].Hold()
 		since := time.Now()
 		a.take()
-		require.Equal(t, ttl/10, time.Since(since), "the time limit for a node")
+		require.Zero(t, time.Since(since), "TryLock returned after two replies")
 		require.NoError(t, a.Unlock(t.Context()))
-		require.Equal(t, ttl/10, time.Since(since), "Unlock returned after two replies")
+		require.Zero(t, time.Since(since), "Unlock returned after two replies")
 		stop.Go() // only now it receives the command of TryLock
 	})
 }
@@ -126,13 +127,46 @@ func TestFailedAttemptsDoNotAccumulate(t *testing.T) {
 	})
 }
 
+// Node 2 is down, so the attempt depends on node 1, which hangs.
 func TestNodeTimeLimit(t *testing.T) {
-	withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
-		stop := a.wires[0].Hold()
-		since := time.Now()
-		require.True(t, contract.Takes(t, a, time.Minute))
-		require.Equal(t, time.Second, time.Since(since))
-		stop.Go()
-		require.NoError(t, a.Unlock(t.Context()))
-	})
+	for lease, limit := range map[time.Duration]time.Duration{ttl: ttl / 10, time.Minute: time.Second} {
+		withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
+			stop := a.wires[0].Hold()
+			a.wires[1].Cut()
+			since := time.Now()
+			_, err := a.TryLock(t.Context(), lease)
+			stop.Go()
+			require.ErrorIs(t, err, quorum.ErrNoAnswer)
+			require.Equal(t, 2*limit, time.Since(since), "one limit for the request, and one for its release")
+		})
+	}
+}
+
+// The request for node 3 still waits for the previous release when TryLock returns. It is sent
+// even if the caller's context ends, but not after Unlock.
+func TestRequestAfterTheMajority(t *testing.T) {
+	for _, unlockFirst := range []bool{false, true} {
+		withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
+			a.take()
+			stop := a.wires[2].Hold()
+			require.NoError(t, a.Unlock(t.Context()))
+			synctest.Wait()
+			ctx, cancel := context.WithCancel(t.Context())
+			taken, err := a.TryLock(ctx, ttl)
+			cancel()
+			require.NoError(t, err)
+			require.True(t, taken)
+			if unlockFirst {
+				require.NoError(t, a.Unlock(t.Context()))
+			}
+			stop.Go()
+			synctest.Wait()
+			if unlockFirst {
+				require.Zero(t, n.keys())
+				return
+			}
+			require.Equal(t, 3, n.keys())
+			require.NoError(t, a.Unlock(t.Context()))
+		})
+	}
 }
