@@ -95,7 +95,7 @@ var mutants = []mutant{
 	{"a wake-up for a waiter that died", 4, judge.BoundedWait, explorer.Bounds{Actors: 3, Expiries: -1, Faults: 1}, []edit{
 		{"unlock.lua", "if type(receivers) == 'number' and receivers > 0 then", "if receivers then"},
 	}},
-	{"a waiter sleeps past its budget", 4, judge.BoundedWait, explorer.Bounds{}, []edit{
+	{"a waiter sleeps past its budget", 4, judge.BoundedWait, explorer.Bounds{Expiries: 2}, []edit{
 		{"lock.go", "l.acquire(ctx, ttl, l.wait)", "l.acquire(context.WithoutCancel(ctx), ttl, l.wait)"},
 	}},
 	{"a waiter sleeps from the reply on", 4, judge.BoundedWait, explorer.Bounds{Faults: 1}, []edit{
