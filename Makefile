@@ -172,7 +172,7 @@ TARGETS := stage% diff% shop exercise% hint% watch% compare% reset% progress rac
 .PHONY: shop progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
 VARIABLES := ACTORS CASE EXPIRIES FAULTS FORMAT HANDLER JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SAVE SCHEDULE SHOW STAGE
 export $(VARIABLES)
-TOOL_VARIABLES := GO% CGO_% CC CXX %PATH %HOME %_PROXY %_proxy LC_% TERM TMPDIR TZ SHELL REQUIRE_% EXPECT JAVA_TOOL_OPTIONS NODE_%
+TOOL_VARIABLES := GO% CGO_% CC CXX %PATH %HOME %_PROXY %_proxy LC_% TERM TMPDIR TZ SHELL REQUIRE_% JAVA_TOOL_OPTIONS NODE_%
 READS_stage := SHOW
 READS_diff := SHOW
 READS_shop := HANDLER CASE SHOW

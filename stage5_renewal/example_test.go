@@ -18,9 +18,10 @@ func buildReport(
 	work func(context.Context) error,
 ) error {
 	lock := renewal.New(client, "report")
+	// The time limit of 5s applies only to the wait. The TTL is 3s.
 	waitCtx, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()                                            // this time limit applies only to the wait
-	if err := lock.Lock(waitCtx, 3*time.Second); err != nil { // TTL: 3s
+	defer cancel()
+	if err := lock.Lock(waitCtx, 3*time.Second); err != nil {
 		return err
 	}
 	err := work(lock.Context()) // this context ends if the lock is lost

@@ -11,6 +11,7 @@ var _ = translate.Add(translate.Table{
 
 	"acquired, #%d": "加锁成功，#$1",
 	"busy, %s left": "被占用，剩 $1",
+	"%d receivers":  "$1 个接收者",
 	"1 receiver":    "1 个接收者",
 
 	"A's token": "A 的唯一标识",

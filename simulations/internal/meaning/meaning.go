@@ -30,6 +30,8 @@ func Explain(e trace.Event) (explained trace.Event, known bool) {
 		c.Script, meaning = script.name, script.meaning(c.Reply.Text)
 	case c.Name == "publish" && c.Reply.Text == "1":
 		meaning = "1 receiver"
+	case c.Name == "publish" && number.MatchString(c.Reply.Text):
+		meaning = c.Reply.Text + " receivers"
 	case len(c.Args) == 0 || !lockKey.MatchString(c.Args[0]):
 		return e, false
 	case c.Name == "set" && hasOption(*c, "NX"):
@@ -49,6 +51,7 @@ func Explain(e trace.Event) (explained trace.Event, known bool) {
 
 var (
 	lockKey    = regexp.MustCompile(`^lock:\{[^{}]*\}$`) // SET NX on another key may have another purpose
+	number     = regexp.MustCompile(`^\d+$`)
 	tokenLabel = regexp.MustCompile(`^[A-Z]'s$`)
 )
 
