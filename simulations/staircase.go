@@ -41,20 +41,20 @@ var expected = newTable(
 // duration; with 700ms the verdict would be BROKEN. B acquires the lock before C only because the
 // simulator schedules B first: these locks have no queue.
 var expectedOfArticles = newTable(
-	"                       simple owner  lua   setnx-expire lua-acquire try    block-forever block-budget",
-	row{crashBeforeExpire, "holds  holds  holds BROKEN       holds       holds  holds         holds"},
-	row{misdelete, "        BROKEN holds  holds BROKEN       BROKEN      holds  holds         holds"},
-	row{gcPause, "          BROKEN BROKEN holds BROKEN       BROKEN      holds  holds         holds"},
-	row{handoff, "          –      –      –     –            –           –      holds         holds"},
-	row{waitBudget, "       –      –      –     –            –           –      BROKEN        BROKEN"},
-	row{holderCrash, "      –      –      –     –            –           –      holds         holds"},
-	row{lostReply, "        BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
-	row{resent, "           BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
-	row{overrun, "          BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
-	row{partition, "        BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
-	row{deadConnection, "   –      –      –     –            –           –      –             –"},
-	row{stopTheWorld, "     BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
-	row{failover, "         BROKEN BROKEN BROKENBROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	"                       simple owner  lua    setnx-expire lua-acquire try    block-forever block-budget",
+	row{crashBeforeExpire, "holds  holds  holds  BROKEN       holds       holds  holds         holds"},
+	row{misdelete, "        BROKEN holds  holds  BROKEN       BROKEN      holds  holds         holds"},
+	row{gcPause, "          BROKEN BROKEN holds  BROKEN       BROKEN      holds  holds         holds"},
+	row{handoff, "          –      –      –      –            –           –      holds         holds"},
+	row{waitBudget, "       –      –      –      –            –           –      BROKEN        BROKEN"},
+	row{holderCrash, "      –      –      –      –            –           –      holds         holds"},
+	row{lostReply, "        BROKEN BROKEN BROKEN BROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{resent, "           BROKEN BROKEN BROKEN BROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{overrun, "          BROKEN BROKEN BROKEN BROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{partition, "        BROKEN BROKEN BROKEN BROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{deadConnection, "   –      –      –      –            –           –      –             –"},
+	row{stopTheWorld, "     BROKEN BROKEN BROKEN BROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
+	row{failover, "         BROKEN BROKEN BROKEN BROKEN       BROKEN      BROKEN BROKEN        BROKEN"},
 )
 
 // expectedOfLesson4 has the same for the two short locks of lesson 4.

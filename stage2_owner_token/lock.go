@@ -45,8 +45,7 @@ func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	if err != nil || owner != token {
 		return 0, err
 	}
-	// Stage 3 fixes this gap between GET and DEL: our lease can end here,
-	// and another process can acquire the lock.
+	// Stage 3 fixes this gap: our lease can end between GET and DEL.
 	return l.client.Del(ctx, key(l.name)).Result()
 }
 

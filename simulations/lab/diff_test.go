@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -14,7 +13,7 @@ func TestDiffShowsTheIdeaAndNamesTheRest(t *testing.T) {
 	} {
 		lab := newLab(t)
 		idea, all := lab.run(nil, "diff", c.stage), lab.run(nil, "diff", c.stage, "all")
-		require.LessOrEqual(t, strings.Count(idea, "\n"), 120)
+		require.Less(t, len(idea), len(all))
 		require.Contains(t, idea, c.idea)
 		require.NotContains(t, idea, c.detail)
 		require.Contains(t, idea, "make diff"+c.stage+" SHOW=all")

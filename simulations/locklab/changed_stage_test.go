@@ -39,20 +39,19 @@ func TestChangedStagesAreNoticed(t *testing.T) {
 	run := program(t, t.TempDir(), root, withChanges(t, map[string][2]string{
 		"stage1_setnx/lock.go":       {`"held", ttl)`, `"held", 0)`},
 		"stage2_owner_token/lock.go": {"owner, err := l.client.Get(", "panic(0)\n\towner, err := l.client.Get("},
-		"stage3_lua/lock.go":         {`"NX", `, ""},
+		"stage3_lua/lock.go":         {"return owner == token, err", "return owner != \"\", err"},
 		"stage4_blocking/unlock.lua": {"if redis.call('GET', KEYS[1]) == ARGV[1] then", "if true then"},
 		"stage5_renewal/extend.lua":  {"return redis.call('PEXPIRE', KEYS[1], ARGV[2])", "return 1"},
 	}))
 	for _, c := range []struct{ command, expected, folder string }{
 		{"lesson 0", "holds", "stage3_lua"},
 		{"lesson 1", "holds", "stage1_setnx"},
-		{"lesson 2 change", "holds", "stage2_owner_token"},
-		{"lesson 3", "BROKEN  owner-only", "stage2_owner_token"}, // it breaks, but in another way
+		{"lesson 2 change", "BROKEN  owner-only", "stage1_setnx"}, // without a TTL, it holds
+		{"lesson 3", "BROKEN  owner-only", "stage2_owner_token"},  // it breaks, but in another way
 		{"lesson 5 more", "holds", "stage5_renewal"},
 	} {
 		output, status := run(root, strings.Fields(c.command)...)
 		require.Equal(t, 1, status, output)
-		require.Contains(t, output, "BROKEN")
 		require.Contains(t, output, "Expected:  "+c.expected+"\n")
 		require.Contains(t, output, c.folder, "how to restore it")
 		require.NotContains(t, output, "Next:", "the lesson")

@@ -59,7 +59,7 @@ func TestRaceBetweenTwoLines(t *testing.T) {
 			text += note.Actor + "> " + note.Title() + "\n"
 		}
 	}
-	require.Equal(t, `func (l *Lock) release(ctx context.Context, token string) (deleted int64, err error) {
+	require.Equal(t, `func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 owner, err := l.client.Get(ctx, key(l.name)).Result() [A GET]
 A> paused before DEL
 > the lease ends
@@ -68,7 +68,7 @@ B> working
 A> resumes
 if errors.Is(err, redis.Nil) { // the key is gone
 
-// Stage 3 fixes this: our lease can end here, and another process can acquire the lock.
+// Stage 3 fixes this gap: our lease can end between GET and DEL.
 return l.client.Del(ctx, key(l.name)).Result() [A DEL]
 }
 `, text)
