@@ -48,6 +48,7 @@ func (g *Generator) image(run report.Run, attributes string) (string, error) {
 	if g.translated {
 		name += "-zh"
 	}
+	run.Trace = run.Shown()
 	page := picture.Page{Title: run.Name(), Verdict: string(run.Verdict), Sentence: run.Promise()}
 	links := map[string]string{}
 	for theme, colours := range map[string]string{"light": picture.Light, "dark": picture.Dark} {

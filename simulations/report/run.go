@@ -59,8 +59,8 @@ func (s Run) Name() string {
 	return name + " on " + s.Lock
 }
 
-// Picture returns the drawing of the run.
-func (s Run) Picture() picture.Picture { return picture.Of(s.Shown(), s.Verdict == verdict.Broken) }
+// Picture returns the drawing of the whole run, because the address of the page can name any step.
+func (s Run) Picture() picture.Picture { return picture.Of(s.Trace, s.Verdict == verdict.Broken) }
 
 // Sentence says what happens, what the promise means, and how it was broken.
 func (s Run) Sentence() string {
