@@ -24,12 +24,13 @@ func (g *Generator) blocks() map[string]Block {
 		"broken-races": {Args: 1, Write: g.brokenRaces},
 
 		// Tables and lists.
-		"stage-comparison": {Write: g.stageComparison},
-		"stage-verdicts":   {Write: g.stageVerdicts},
-		"beyond-verdicts":  {Write: g.beyondVerdicts},
-		"article-verdicts": {Write: g.articleVerdicts},
-		"races":            {Write: g.races},
-		"promises":         {Write: promises},
+		"stage-comparison":    {Write: g.stageComparison},
+		"article2-comparison": {Write: g.article2Comparison},
+		"stage-verdicts":      {Write: g.stageVerdicts},
+		"beyond-verdicts":     {Write: g.beyondVerdicts},
+		"article-verdicts":    {Write: g.articleVerdicts},
+		"races":               {Write: g.races},
+		"promises":            {Write: promises},
 
 		// Source code.
 		"code":          {Args: 1, Write: g.code},

@@ -1,39 +1,44 @@
 package docgen
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/articles"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
 )
 
-func TestComparisonIsTranslated(t *testing.T) {
-	var words []string
-	for _, c := range criteria {
-		words = append(words, c.name)
-	}
-	for _, l := range limits {
-		words = append(words, l.limit)
-	}
-	for _, stage := range simulations.Stages() {
-		words = append(words, steps[stage.Name].adds, steps[stage.Name].suitableFor)
-	}
-	for _, word := range words {
-		require.Contains(t, chineseWords, word)
+func TestComparisonsAreTranslated(t *testing.T) {
+	g := &Generator{T: t, Root: "../..", translated: true}
+	for _, name := range []string{"stage-comparison", "stage-verdicts", "article2-comparison"} {
+		table, err := g.renderBlock([]string{name})
+		require.NoError(t, err)
+		require.NotRegexp(t, `[a-z]+ [a-z]+|\| (yes|no|simple|blocked) \|`, table, name)
 	}
 }
 
-// A race that no row mentions would be a limit that the table does not show.
-func TestComparisonHasEveryRace(t *testing.T) {
-	var races []string
-	for _, c := range criteria {
-		races = append(races, c.races...)
+// The table of races says what a failure costs. The judge must say the same about each run that breaks.
+func TestCostsAgreeWithTheJudge(t *testing.T) {
+	consequences := map[string]userlock.Consequence{
+		twoHolders: userlock.TwoHolders, blocked: userlock.Blocked,
+		blockedForATTL: userlock.Delay, lateWait: userlock.Delay, wrongError: userlock.Delay,
 	}
-	for _, l := range limits {
-		races = append(races, l.race)
-	}
-	for _, race := range simulations.Scenarios() {
-		require.Contains(t, races, race.Name)
+	for _, lock := range slices.Concat(simulations.Stages(), articles.Subjects()) {
+		runner := simulations.NewRunner(lock)
+		for _, race := range simulations.Scenarios() {
+			run := runner.Play(t, race)
+			if run.Verdict != verdict.Broken {
+				continue
+			}
+			cost := summaries[race.Name].cost
+			finding := userlock.Finding{Race: race.Name, Invariant: run.Violation.Invariant, Run: &run}
+			require.Equal(t, consequences[cost], finding.Consequence(), "%s on %s", race.Name, lock.Name)
+			require.Equal(t, cost == wrongError, run.Violation.Invariant == judge.Honest)
+		}
 	}
 }

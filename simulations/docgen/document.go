@@ -36,10 +36,22 @@ func formatOf(path string) format {
 
 // regenerate returns the text of a document, and the same text with new blocks.
 func (g *Generator) regenerate(path string) (before, after string, err error) {
-	content, err := os.ReadFile(path)
+	before, err = readText(path)
 	if err != nil {
 		return "", "", err
 	}
+	after, err = g.withNewBlocks(path, before)
+	return before, after, err
+}
+
+// readText returns the content of a file with line feeds, and without a byte-order mark.
+func readText(path string) (string, error) {
+	content, err := os.ReadFile(path)
+	return strings.ReplaceAll(strings.TrimPrefix(string(content), "\uFEFF"), "\r\n", "\n"), err
+}
+
+// withNewBlocks writes the blocks in the text of a document.
+func (g *Generator) withNewBlocks(path, before string) (after string, err error) {
 	g.folder, g.translated = filepath.Dir(path), strings.HasSuffix(path, chinese)
 	defer translate.Use(translate.Language()) // whatever the language of the terminal is
 	translate.Use("en")
@@ -47,7 +59,6 @@ func (g *Generator) regenerate(path string) (before, after string, err error) {
 		translate.Use("zh")
 	}
 	format := formatOf(path)
-	before = strings.ReplaceAll(string(content), "\r\n", "\n")
 	after = format.block.ReplaceAllStringFunc(before, func(old string) string {
 		parts := format.block.FindStringSubmatch(old)
 		text, fault := g.renderBlock(strings.Fields(parts[2]))
@@ -62,7 +73,7 @@ func (g *Generator) regenerate(path string) (before, after string, err error) {
 	if blocks := len(format.block.FindAllString(before, -1)); err == nil && blocks != strings.Count(before, format.begin) {
 		err = fmt.Errorf("%s: a block that begins does not end", path)
 	}
-	return before, after, err
+	return after, err
 }
 
 // Readme returns the README of a folder as Page does.
@@ -98,6 +109,9 @@ func (g *Generator) Page(path, language string) (string, error) {
 	default:
 		return "", fmt.Errorf("LAB_LANG=%.20s: there is zh, for Chinese, and en", language)
 	}
-	_, text, err := g.regenerate(path)
-	return terminalOnly.ReplaceAllString(browserOnly.ReplaceAllString(text, ""), "$1"), err
+	text, err := readText(path)
+	if err != nil {
+		return "", err
+	}
+	return g.withNewBlocks(path, terminalOnly.ReplaceAllString(browserOnly.ReplaceAllString(text, ""), "$1"))
 }

@@ -15,7 +15,7 @@ import (
 func TestDocumentsHaveTheirBlocks(t *testing.T) {
 	want := map[string]string{
 		"Makefile":                            "make-help make-rules",
-		"README.md":                           "side-by-side stage-comparison stage-verdicts shop-table",
+		"README.md":                           "side-by-side stage-comparison stage-verdicts article2-comparison",
 		"simulations/docs/reading-a-run.md":   "timeline",
 		"simulations/docs/exercises.md":       "exercise",
 		"simulations/docs/judge-your-lock.md": "judge",
@@ -29,6 +29,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/postgres.md":        "code",
 		"simulations/docs/quorum.md":          "race beyond-verdicts",
 		"simulations/docs/delex.md":           "diff",
+		"simulations/shop/README.md":          "code code shop-run code shop-run shop-table",
 		"stage1_setnx/README.md":              "code code race code race broken-races",
 		"stage2_owner_token/README.md":        "code race code code race broken-races",
 		"stage3_lua/README.md":                "code race code code race exploration-summary broken-races",

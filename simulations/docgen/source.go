@@ -5,7 +5,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -18,11 +17,10 @@ import (
 // lines of what a lesson shows short enough for a terminal.
 func (g *Generator) code(args []string) (string, error) {
 	file, function, _ := strings.Cut(args[0], ":")
-	content, err := os.ReadFile(filepath.Join(g.Root, filepath.FromSlash(file)))
+	source, err := readText(filepath.Join(g.Root, filepath.FromSlash(file)))
 	if err != nil {
 		return "", err
 	}
-	source := strings.ReplaceAll(strings.TrimPrefix(string(content), "\uFEFF"), "\r\n", "\n")
 	if function == "" {
 		return markdown.Fence(strings.TrimPrefix(filepath.Ext(file), "."), strings.TrimRight(source, "\n")+"\n"), nil
 	}

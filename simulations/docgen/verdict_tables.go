@@ -1,8 +1,8 @@
 package docgen
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
@@ -15,27 +15,43 @@ import (
 
 const holds, broken = "✅", "❌"
 
+var symbols = map[verdict.Verdict]string{verdict.Holds: holds, verdict.Broken: broken, verdict.NotOffered: "–"}
+
 // withSymbols returns a table with symbols for the verdicts, because so many words are wider than a page.
 func withSymbols(rows [][]string) string {
-	symbols := strings.NewReplacer("| holds ", "| "+holds+" ", "| BROKEN ", "| "+broken+" ")
-	return symbols.Replace(markdownTable(rows))
+	for _, row := range rows {
+		for i, cell := range row {
+			row[i] = cmp.Or(symbols[verdict.Verdict(cell)], cell)
+		}
+	}
+	return markdownTable(rows)
 }
 
+// What it costs if a lock breaks in a race.
+const (
+	twoHolders     = "two holders"
+	blocked        = "blocked for ever"
+	blockedForATTL = "blocked for up to a TTL"
+	lateWait       = "a wait that ends late"
+	wrongError     = "a wrong error or result"
+	lostEarly      = "a lock lost without need"
+)
+
 // summaries say in a few words what happens in each race, for a reader who has not begun the lessons.
-var summaries = map[string]string{
-	"crash-before-expire": "a crash while acquiring the lock",
-	"misdelete":           "Unlock after the lease has ended",
-	"gc-pause":            "a pause inside Unlock",
-	"handoff":             "a release while others wait",
-	"wait-budget":         "a time limit on a slow network",
-	"holder-crash":        "the holder crashes while another waits",
-	"lost-reply":          "the reply to TryLock is lost",
-	"resent":              "the client sends a command twice",
-	"overrun":             "the work outlasts the lease",
-	"partition":           "the holder cannot reach Redis",
-	"dead-connection":     "one connection never replies",
-	"stop-the-world":      "a long pause before a write",
-	"failover":            "a replica takes over without the lock",
+var summaries = map[string]struct{ what, cost string }{
+	"crash-before-expire": {"a crash while acquiring the lock", blocked},
+	"misdelete":           {"Unlock after the lease has ended", twoHolders},
+	"gc-pause":            {"a pause inside Unlock", twoHolders},
+	"handoff":             {"a release while others wait", lateWait},
+	"wait-budget":         {"a time limit on a slow network", lateWait},
+	"holder-crash":        {"the holder crashes while another waits", lateWait},
+	"lost-reply":          {"the reply to TryLock is lost", blockedForATTL},
+	"resent":              {"the client sends a command twice", wrongError},
+	"overrun":             {"the work outlasts the lease", twoHolders},
+	"partition":           {"the holder cannot reach Redis", twoHolders},
+	"dead-connection":     {"one connection never replies", lostEarly},
+	"stop-the-world":      {"a long pause before a write", twoHolders},
+	"failover":            {"a replica takes over without the lock", twoHolders},
 }
 
 // A column of a table has a cell for each race.
@@ -45,14 +61,15 @@ type column struct {
 }
 
 var (
-	summaryColumn = column{"what happens", func(race world.Scenario) string { return summaries[race.Name] }}
+	summaryColumn = column{"what happens", func(race world.Scenario) string { return summaries[race.Name].what }}
+	costColumn    = column{"cost of a failure", func(race world.Scenario) string { return summaries[race.Name].cost }}
 	whatColumn    = column{"what happens", func(race world.Scenario) string { return race.What }}
 	promiseColumn = column{"promise", func(race world.Scenario) string { return string(race.About) }}
 )
 
 // stageVerdicts is a table of the races on the five stages.
 func (g *Generator) stageVerdicts([]string) (string, error) {
-	return withSymbols(g.verdicts(simulations.Scenarios(), simulations.Stages(), summaryColumn)), nil
+	return withSymbols(g.verdicts(simulations.Scenarios(), simulations.Stages(), summaryColumn, costColumn)), nil
 }
 
 // races is a table of the same races in detail, with the verdicts of the locks beyond the stages.

@@ -137,7 +137,7 @@ func TestColumnsOfTheStaircaseAreStages(t *testing.T) {
 		head, _, _ := strings.Cut(table, "\n")
 		return strings.Split(strings.Trim(head, "| "), " | ")[skip:]
 	}
-	columns := append(lockColumns("../../README.md", "stage-verdicts", 2), lockColumns("../docs/races.md", "races", 3)...)
+	columns := append(lockColumns("../../README.md", "stage-verdicts", 3), lockColumns("../docs/races.md", "races", 3)...)
 	require.Len(t, columns, len(beyond.Columns()))
 	for i, name := range columns {
 		require.Contains(t, newLab(t).run(nil, "race", "crash-before-expire", name), "crash-before-expire on "+beyond.Columns()[i].Name)

@@ -1,6 +1,6 @@
 // Package shopcheck runs handlers of the ticket shop on a model of its database, and checks the data. Start with
 // check.go. damage.go says what right data is, database.go and queries.go are the model, and table.go lists the
-// handlers and situations of the README.
+// handlers and situations of the lesson's table.
 package shopcheck
 
 import (

@@ -14,7 +14,7 @@ import (
 	"redislocklab/simulations/shop"
 )
 
-// Handlers returns the rows of the table in the README.
+// Handlers returns the rows of the table in the shop's lesson.
 func Handlers() []Handler {
 	const folder = "simulations/shop/"
 	return []Handler{

@@ -1,0 +1,97 @@
+package docgen
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/articles"
+	"redislocklab/simulations/locks"
+)
+
+// disagrees marks a cell in which the runs contradict the article.
+const disagrees = " †"
+
+// Redisson is not part of this module. Its verdicts are those that make peers has saved in this column, and the tests of
+// that module check its round trips.
+const (
+	redissonPage       = "simulations/docs/other-libraries.md"
+	redissonColumn     = "RLock+"
+	redissonRoundTrips = "2"
+)
+
+// article2Comparison is the table at the end of article 2, with the results of runs where a row can be measured.
+func (g *Generator) article2Comparison([]string) (string, error) {
+	redisson, err := g.savedVerdicts(redissonPage, "<!-- measured languages -->\n", redissonColumn)
+	if err != nil {
+		return "", err
+	}
+	setnx, lua := g.articleLock("setnx-expire"), g.articleLock("lua-acquire")
+	symbol := func(lock locks.Subject, races []string) string { return symbols[g.worstVerdict(lock, races)] }
+	measured := func(name string, races ...string) []string {
+		ofRedisson := redisson[races[0]]
+		if slices.ContainsFunc(races, func(race string) bool { return redisson[race] == broken }) {
+			ofRedisson = broken
+		}
+		return []string{g.word(name), symbol(setnx, races), ofRedisson, symbol(lua, races)}
+	}
+
+	release := measured("Release guarantee: `misdelete`, `gc-pause` (stages 2 and 3)", safeRelease.races...)
+	release[1] += disagrees
+	uniqueToken := symbol(g.articleLock("try"), safeRelease.races) // it has the same script
+	release[3] = fmt.Sprintf(g.word("%s with a unique token; %s with the constant one of its demo"), uniqueToken, release[3])
+
+	errorHandling := measured("Error handling: `lost-reply` (stage 4)", "lost-reply")
+	errorHandling[1] += disagrees
+	errorHandling[2] += disagrees
+
+	return markdownTable([][]string{
+		g.words([]string{"", "SETNX with EXPIRE", "Redisson", "Lua"}),
+		g.words([]string{"Complexity (not measured)", "simple", "simple, with the library", "higher: you write scripts"}),
+		measured("Atomicity: `crash-before-expire` (stage 1)", atomicAcquisition.races...),
+		measured("Renewal: `overrun` (stage 5)", renewal.races...),
+		release,
+		{g.word("Performance: round trips"), fmt.Sprint(g.roundTrips(setnx)), redissonRoundTrips, fmt.Sprint(g.roundTrips(lua))},
+		g.words([]string{"Dependencies (not measured)", "a Redis client", "Redisson, in Java", "a Redis client"}),
+		{
+			g.word("Suitable for (our conclusion)"), g.word("lessons only") + disagrees,
+			g.word("long work, with waiting (stage 5)"), g.word("short work, without waiting (stage 3)"),
+		},
+		errorHandling,
+	}), nil
+}
+
+func (g *Generator) articleLock(name string) locks.Subject {
+	lock, err := simulations.FindSubject(name, articles.Subjects())
+	if err != nil {
+		g.T.Fatal(err)
+	}
+	return lock
+}
+
+// savedVerdicts returns one column of the table that follows a mark in a page, by race. It has every race.
+func (g *Generator) savedVerdicts(page, mark, column string) (map[string]string, error) {
+	text, err := readText(filepath.Join(g.Root, filepath.FromSlash(page)))
+	if err != nil {
+		return nil, err
+	}
+	_, table, _ := strings.Cut(text, mark)
+	table, _, _ = strings.Cut(table, "<!-- end -->")
+	verdicts, index := map[string]string{}, -1
+	for line := range strings.Lines(table) {
+		cells := strings.Split(strings.Trim(line, "| \n"), " | ")
+		if index < 0 {
+			index = slices.Index(cells, column)
+		} else if index < len(cells) {
+			verdicts[cells[0]] = cells[index]
+		}
+	}
+	for _, race := range simulations.Scenarios() {
+		if verdicts[race.Name] == "" {
+			return nil, fmt.Errorf("%s has no verdict of %s in the column %s", page, race.Name, column)
+		}
+	}
+	return verdicts, nil
+}
