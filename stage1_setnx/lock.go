@@ -44,6 +44,7 @@ func New(client redis.UniversalClient, name string) *Lock {
 // exists, also because the client sent the command twice. Errors: ErrInvalid, ErrHeld,
 // or that of ctx or Redis. After an error of Redis the key may exist without a holder,
 // for one ttl.
+// It does not check how long the reply took: the lease may have ended when it returns true.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy

@@ -56,6 +56,7 @@ func New(client redis.UniversalClient, name string) *Lock {
 // TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
 // process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis. After an error
 // of Redis the key may exist without a holder, for one ttl. TryLock needs Redis 7.0.
+// It does not check how long the reply took: the lease may have ended when it returns true.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy

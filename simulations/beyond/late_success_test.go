@@ -19,11 +19,12 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// No call reports success after its lease has ended, and a hanging connection does not delay a success.
+// No call of stage 4, stage 5 or fenced reports success after its lease has ended, or waits for a connection that hangs.
+// The tests of package quorum check the same for that lock.
 
 // withEachCall runs a test for TryLock and for Lock of every lock that checks its lease.
 func withEachCall(t *testing.T, variant any, test func(t *testing.T, p process, acquire func(context.Context) error)) {
-	withEachLock(t, append(waitingLocks, "quorum"), fmt.Sprint("TryLock/", variant), func(t *testing.T, p process) {
+	withEachLock(t, waitingLocks, fmt.Sprint("TryLock/", variant), func(t *testing.T, p process) {
 		test(t, p, func(ctx context.Context) error {
 			taken, err := p.TryLock(ctx, time.Second)
 			require.Equal(t, err == nil, taken)
@@ -47,7 +48,7 @@ func TestNoSuccessAfterASlowReply(t *testing.T) {
 				}
 				return err
 			}))
-			require.Error(t, acquire(t.Context()))
+			require.ErrorContains(t, acquire(t.Context()), "lock: lost") // each package has its own ErrLost
 			slow.Store(false)
 			time.Sleep(2 * delay)
 			require.True(t, contract.Takes(t, p, time.Second), "the lock can be used again")
@@ -108,7 +109,7 @@ func (c hangingConn) Close() error {
 
 // The connection for requests works, but that of the subscription hangs until the test is over.
 // This test runs in real time, because go-redis holds a mutex meanwhile, which stops a fake clock.
-func TestHangingSubscriptionDelaysNoCall(t *testing.T) {
+func TestNoCallWaitsForItsSubscription(t *testing.T) {
 	for _, name := range waitingLocks {
 		for _, hangsIn := range []string{"dial", "close"} {
 			for _, end := range []string{"success", "cancel"} {

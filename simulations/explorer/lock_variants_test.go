@@ -94,7 +94,7 @@ func TestLocksHoldWithFewerMethods(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	for _, stage := range beyond.Columns()[2:6] { // a quorum takes a minute
+	for _, stage := range beyond.Columns()[2:6] { // a quorum takes minutes
 		for _, methods := range []toy.Offers{{}, {Waits: true}, {Tells: true}, {Fences: true}} {
 			t.Run(fmt.Sprintf("%s/%+v", stage.Name, methods), func(t *testing.T) {
 				subject := toy.Only(stage, methods)

@@ -26,13 +26,13 @@ var _ = translate.Add(translate.Table{
 	"The lock breaks, so this command ends with an error.": "锁出错了，所以命令以错误状态结束。",
 
 	// The matrix.
-	"race on stage":               "故障场景",
-	"every interleaving":          "所有执行顺序",
-	"schedules":                   "调度序列",
-	"The last two rows: %s.":      "最后两行：$1。",
-	"A quorum takes a minute: %s": "quorum 需要一分钟：$1",
-	"The simplest violation: %s":  "最简单的出错过程：$1",
-	"One race as a timeline: %s":  "查看一个故障场景的时序：$1",
+	"race on stage":              "故障场景",
+	"every interleaving":         "所有执行顺序",
+	"schedules":                  "调度序列",
+	"The last two rows: %s.":     "最后两行：$1。",
+	"A quorum takes minutes: %s": "quorum 需要几分钟：$1",
+	"The simplest violation: %s": "最简单的出错过程：$1",
+	"One race as a timeline: %s": "查看一个故障场景的时序：$1",
 
 	"Your lock, beside stage 3 and stage 5": "你的锁，以及第 3 阶段和第 5 阶段",
 
@@ -63,8 +63,8 @@ var _ = translate.Add(translate.Table{
 	"not promised by this lock: %s":                                   "这把锁不保证：$1",
 	"not tried: a crash, a lost request, a lost reply, a pause, a delay (FAULTS=1)": "没有尝试：崩溃、请求丢失、响应丢失、暂停、延迟（FAULTS=1）",
 	limits: "这个结果只在上述范围内有效，也没有尝试 Redis 主从切换。步骤、超时和故障的含义，以及锁的过期时间、等待和业务的时长，见 simulations/docs/explorer.md。",
-	"This lock sends %d commands at once. Two processes have billions of interleavings: this takes a minute or two. Without an expiry, it takes seconds:": "这把锁一次发送 $1 条命令，两个进程有数十亿种执行顺序，需要一两分钟。没有超时的话只要几秒：",
-	"This lock sends %d commands at once. There are too many interleavings to try all. Ctrl-C ends this. An exploration that takes seconds:":              "这把锁一次发送 $1 条命令，执行顺序太多，无法穷举，按 Ctrl-C 结束。只要几秒的命令：",
+	"This lock sends %d commands at once. Two processes have billions of interleavings: this takes minutes. Without an expiry, it takes seconds:": "这把锁一次发送 $1 条命令，两个进程有数十亿种执行顺序，需要几分钟。不考虑锁过期的话只要几秒：",
+	"This lock sends %d commands at once. There are too many interleavings to try all. Ctrl-C ends this. An exploration that takes seconds:":      "这把锁一次发送 $1 条命令，执行顺序太多，无法穷举，按 Ctrl-C 结束。只要几秒的命令：",
 	"Random schedules for a minute:":          "随机执行一分钟：",
 	"%s: random schedules for %s, out of %s.": "$1：随机执行 $2，范围：$3。",
 	"No promise broke in %d runs. This is no proof. The table shows how likely it was, at least, to find a mistake of each depth (simulations/docs/explorer.md):": "运行了 $1 次，没有违反保证，但这不是证明。下表是发现各个深度的错误的最低概率（见 simulations/docs/explorer.md）：",

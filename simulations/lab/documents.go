@@ -92,7 +92,7 @@ func (l *Lab) explorationSummary(args []string) (string, error) {
 	r := l.exploreOnce(subject, bounds)
 	if r.Verdict != verdict.Holds {
 		run := fmt.Sprintf("%s: %s.\n\n%s", subject.Name, bounds, describeExploration(r, subject, bounds))
-		return "", unexpectedRun{run: run, want: string(verdict.Holds), folder: sourceFolder(subject.Name)}
+		return "", unexpectedRun{run: run, want: string(verdict.Holds), folders: sourceFolders(subject.Name)}
 	}
 	text := fmt.Sprintf("%s:\n%s   %s\n        %s schedules through %s states; none breaks a promise\n\n%s\n",
 		bounds, r.Verdict, checkedPromises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),

@@ -66,7 +66,7 @@ func warnOfDuration(subject locks.Subject, bounds explorer.Bounds) string {
 	case subject.Counts && bounds.Actors == 2 && bounds.Faults == 0 && bounds.Expiries < 1:
 		return ""
 	case subject.Counts && bounds.Actors == 2 && bounds.Faults == 0 && bounds.Expiries == 1:
-		return warn("Two processes have billions of interleavings: this takes a minute or two. Without an expiry, it takes seconds:") + short + "\n\n"
+		return warn("Two processes have billions of interleavings: this takes minutes. Without an expiry, it takes seconds:") + short + "\n\n"
 	case !subject.Counts:
 		short = commands.Make("explore", name, "1", "0")
 	}

@@ -79,8 +79,8 @@ func (m *matrix) printExplorations() {
 	verdicts, marks, schedules := make([]string, n), make([]string, n), make([]string, n)
 	omitted, simplest := "", ""
 	for i, subject := range m.columns {
-		if subject.Nodes > 1 { // its interleavings take a minute
-			omitted = "A quorum takes a minute: " + commands.Make("explore", subject.Name) + "\n"
+		if subject.Nodes > 1 { // its interleavings take minutes
+			omitted = "A quorum takes minutes: " + commands.Make("explore", subject.Name) + "\n"
 			continue
 		}
 		report := explorer.Explore(m.lab.T, subject, bounds)
@@ -107,8 +107,10 @@ func expectedOfExploration(subject locks.Subject) verdict.Verdict {
 
 // mark notes that a lock has an unexpected verdict in the run of a command, and returns the text below its cell.
 func (m *matrix) mark(subject locks.Subject, command string) string {
-	if folder := sourceFolder(subject.Name); !slices.Contains(m.changed, folder) {
-		m.changed = append(m.changed, folder)
+	for _, folder := range sourceFolders(subject.Name) {
+		if !slices.Contains(m.changed, folder) {
+			m.changed = append(m.changed, folder)
+		}
 	}
 	m.again = cmp.Or(m.again, command)
 	return "^^^^^^"

@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -85,7 +84,7 @@ func (l *Lab) shopRun(args []string) (string, error) {
 	}
 	if got := shopVerdict(result); got != want {
 		unexpected := unexpectedRun{run: cellHeading(got, h, s) + "\n" + shopcheck.Timeline(result), want: string(want)}
-		unexpected.folder = cmp.Or(sourceFolder(h.Name), "simulations/shop")
+		unexpected.folders = append(sourceFolders(h.Name), "simulations/shop")
 		return "", unexpected
 	}
 	if want == verdict.Holds {

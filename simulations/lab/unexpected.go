@@ -23,9 +23,9 @@ import (
 
 // unexpectedRun is the error of a run whose verdict is not the one that a page explains.
 type unexpectedRun struct {
-	run    string // with its heading
-	want   string // the verdict
-	folder string // with the source code of the lock, from the root
+	run     string   // with its heading
+	want    string   // the verdict
+	folders []string // with the code that decides the verdict, from the root
 }
 
 func (u unexpectedRun) Error() string { return fmt.Sprintf("expected: %s\n\n%s", u.want, u.run) }
@@ -41,7 +41,7 @@ func (l *Lab) playAsExpected(race, lock string) (report.Run, error) {
 		return run, nil
 	}
 	text := fmt.Sprintf("%s on %s: %s\n\n%s", run.Race, run.Lock, run.Verdict, run)
-	unexpected := unexpectedRun{run: text, want: string(want), folder: sourceFolder(run.Lock)}
+	unexpected := unexpectedRun{run: text, want: string(want), folders: sourceFolders(run.Lock)}
 	if want == verdict.Broken {
 		unexpected.want += "  " + string(run.About)
 	}
@@ -71,7 +71,7 @@ func (l *Lab) showIfUnexpected(err error) error {
 	if l.redis != nil {
 		text += serverMayDiffer + "\n\n"
 	}
-	if err := l.print(text + l.howToRestore(unexpected.folder)); err != nil {
+	if err := l.print(text + l.howToRestore(unexpected.folders...)); err != nil {
 		return err
 	}
 	return exitStatus(1)
@@ -92,20 +92,23 @@ func (l *Lab) howToRestore(folders ...string) string {
 	return restoreWithGit + "\n\n" + markdown.Fence("sh", commands)
 }
 
-// sourceFolder returns the folder whose code decides the verdicts of a lock of the lab; "" for another name.
-func sourceFolder(lock string) string {
+// sourceFolders returns the folders whose code decides the verdicts of a lock of the lab; nil for another name.
+func sourceFolders(lock string) []string {
 	isIn := func(subjects []locks.Subject) bool {
 		_, err := simulations.FindSubject(lock, subjects)
 		return err == nil
 	}
 	switch {
 	case isIn(beyond.Subjects()):
-		return "simulations/beyond/" + lock
+		return []string{"simulations/beyond/" + lock}
 	case isIn(articles.Subjects()):
-		return "simulations/articles"
+		return []string{"simulations/articles"}
 	case isIn(waiters.Subjects()):
-		return "stage3_lua"
+		return []string{"stage3_lua", "simulations/internal/waiters"}
 	}
-	stage, _ := simulations.FindSubject(lock, simulations.Stages())
-	return stage.Name
+	stage, err := simulations.FindSubject(lock, simulations.Stages())
+	if err != nil {
+		return nil
+	}
+	return []string{stage.Name}
 }

@@ -16,8 +16,10 @@ import (
 func TestEveryLockHasASourceFolder(t *testing.T) {
 	root := newLab(t).Root
 	for _, lock := range append(subjects(), waiters.Subjects()...) {
-		require.NotEmpty(t, sourceFolder(lock.Name), lock.Name)
-		require.DirExists(t, filepath.Join(root, sourceFolder(lock.Name)))
+		require.NotEmpty(t, sourceFolders(lock.Name), lock.Name)
+		for _, folder := range sourceFolders(lock.Name) {
+			require.DirExists(t, filepath.Join(root, folder))
+		}
 	}
 }
 

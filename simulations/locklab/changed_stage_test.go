@@ -54,6 +54,7 @@ func TestChangedStagesAreNoticed(t *testing.T) {
 		require.Equal(t, 1, status, output)
 		require.Contains(t, output, "Expected:  "+c.expected+"\n")
 		require.Contains(t, output, c.folder, "how to restore it")
+		require.NotContains(t, output, "-> renewed", "a changed script may mean something else")
 		require.NotContains(t, output, "Next:", "the lesson")
 	}
 

@@ -125,6 +125,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // acquired after that is released; if this release is lost, or overtaken on the network,
 // the key stays for one ttl. Errors: those of TryLock. While Redis does not reply, Lock
 // tries again for one ttl at most; if ctx ends meanwhile, it joins both errors.
+// If its subscription hangs, Lock gets no wake-up, and notices a release within ten seconds.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	_, err := l.acquire(ctx, ttl, l.wait)
 	return err

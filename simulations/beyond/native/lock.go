@@ -57,6 +57,7 @@ func New(client redis.UniversalClient, name string) *Lock {
 // process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis. After an error
 // of Redis the key may exist without a holder, for one ttl. The first call on a *Lock sends
 // one more command, to find out whether the server has DELEX; if not, it returns ErrNoDelex.
+// It does not check how long the reply took: the lease may have ended when it returns true.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy

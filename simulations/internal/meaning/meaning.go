@@ -3,6 +3,7 @@
 package meaning
 
 import (
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,7 +28,7 @@ func Explain(e trace.Event) (explained trace.Event, known bool) {
 	script, isScript := scriptOf(*c)
 	switch {
 	case isScript:
-		c.Script, meaning = script.name, script.meaning(c.Reply.Text)
+		c.Script, meaning = path.Base(script.file), script.meaning(c.Reply.Text)
 	case c.Name == "publish" && c.Reply.Text == "1":
 		meaning = "1 receiver"
 	case c.Name == "publish" && number.MatchString(c.Reply.Text):

@@ -3,36 +3,31 @@ package meaning
 import (
 	"crypto/sha1"
 	"fmt"
-	"os"
-	"path"
-	"path/filepath"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
-	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/trace"
 )
 
 // replies returns the meaning of a script's reply; "" if it has none.
 type replies func(reply string) string
 
-// labScripts are the scripts of the lab's locks. They are recognized by their text, so a copy needs no entry, and
-// another script with the same name has no meaning.
-var labScripts = map[string]replies{
-	"stage3_lua/unlock.lua":                oneOrZero(released, notOurs),
-	"stage4_blocking/lock.lua":             zeroOrWait,
-	"stage4_blocking/unlock.lua":           oneOrZero(released, notOurs),
-	"stage5_renewal/lock.lua":              zeroOrWait,
-	"stage5_renewal/unlock.lua":            oneOrZero(released, notOurs),
-	"stage5_renewal/extend.lua":            oneOrZero(renewed, notOurs),
-	"simulations/beyond/fenced/lock.lua":   zeroOrWait,
-	"simulations/beyond/fenced/unlock.lua": oneOrZero(released, notOurs),
-	"simulations/beyond/fenced/extend.lua": oneOrZero(renewed, notOurs),
-	"simulations/beyond/quorum/lock.lua":   oneOrZero(acquired, busy),
-	"simulations/beyond/quorum/unlock.lua": oneOrZero(released, notOurs),
-	"simulations/beyond/quorum/extend.lua": oneOrZero(renewed, notOurs),
+type script struct {
+	file    string // the first of its copies
+	meaning replies
+}
+
+// labScripts are the scripts of the lab's locks, by the SHA-1 of their text. So a copy needs no entry, and neither a script
+// that a reader has changed nor another one with the same name gets a meaning that may be wrong.
+var labScripts = map[string]script{
+	"e064ca3812f9c22ddbd5002a0d9e0f3e6606534c": {"stage3_lua/unlock.lua", oneOrZero(released, notOurs)},
+	"65cc77f41c9a1e7958bcad887568963716f41004": {"stage4_blocking/lock.lua", zeroOrWait},
+	"aa10df41d11221c874c100e21b7291b4509222c3": {"stage4_blocking/unlock.lua", oneOrZero(released, notOurs)},
+	"334d728da781c7c04a80097afe43246e43b92428": {"stage5_renewal/extend.lua", oneOrZero(renewed, notOurs)},
+	"3e4398d18a8e0c41878960a486b0e4a1d556449e": {"simulations/beyond/fenced/lock.lua", zeroOrWait},
+	"b63fd922f86d7abebc625237079db62ebe4cfc60": {"simulations/beyond/quorum/lock.lua", oneOrZero(acquired, busy)},
+	"d2e8e22bc6445f385cb909862adcde3c1223242a": {"simulations/beyond/quorum/unlock.lua", oneOrZero(released, notOurs)},
 }
 
 func oneOrZero(one, zero string) replies {
@@ -60,37 +55,16 @@ func zeroOrWait(reply string) string {
 	return busy + ", " + trace.Seconds(left) + " left"
 }
 
-type script struct {
-	name    string
-	meaning replies
-}
-
-// scriptsBySHA reads labScripts, which the locks do not export. Without the lab's source code, it is empty.
-var scriptsBySHA = sync.OnceValue(func() map[string]script {
-	root, err := sourcecode.Find(".")
-	if err != nil {
-		return nil
-	}
-	scripts := map[string]script{}
-	for file, meaning := range labScripts {
-		text, err := os.ReadFile(filepath.Join(root, file))
-		if err == nil {
-			scripts[sha(string(text))] = script{path.Base(file), meaning}
-		}
-	}
-	return scripts
-})
-
 // scriptOf finds the lab's script that a command runs.
 func scriptOf(c trace.Command) (s script, found bool) {
 	switch {
 	case c.Name != "eval" && c.Name != "evalsha":
 	case len(c.Args) == 0: // the command has not been sent yet
-		s, found = scriptsBySHA()[c.Script]
+		s, found = labScripts[c.Script]
 	case c.Name == "eval":
-		s, found = scriptsBySHA()[sha(c.Args[0])]
+		s, found = labScripts[sha(c.Args[0])]
 	default:
-		s, found = scriptsBySHA()[c.Args[0]]
+		s, found = labScripts[c.Args[0]]
 	}
 	return s, found
 }

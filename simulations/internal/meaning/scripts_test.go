@@ -1,0 +1,17 @@
+package meaning
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestScriptsAreThoseOfTheLocks(t *testing.T) {
+	for want, script := range labScripts {
+		text, err := os.ReadFile(filepath.Join("../../..", script.file))
+		require.NoError(t, err)
+		require.Equal(t, want, sha(string(text)), "%s has changed: check its meanings, and update labScripts", script.file)
+	}
+}
