@@ -11,9 +11,9 @@ import (
 )
 
 // owner is article 1, part 2: the value is a random ID of the process and the ID of the thread; the
-// release is GET, compare, DEL. The fault: the owner can change between GET and DEL. Besides, the value
-// identifies a thread and not an acquisition, so a thread's late release deletes a lock that the same
-// thread has acquired since.
+// release is GET, compare, DEL. The fault, which part 3 explains: the owner can change between GET and DEL.
+// Besides, the value identifies a thread and not an acquisition, so a thread's late release deletes a lock
+// that the same thread has acquired since.
 type owner struct {
 	listing
 	process string

@@ -9,8 +9,8 @@ import (
 // mainThread is the ID of the first thread in every process.
 const mainThread = 1
 
-// simple is article 1, part 1: SET NX EX with the thread's ID as the value, and a plain DEL. The fault:
-// DEL does not check the owner. The value could not identify it, because every process has a thread 1.
+// simple is article 1, part 1: SET NX EX with the thread's ID as the value, and a plain DEL. The faults,
+// which part 2 explains: DEL does not check the owner, and the same thread ID occurs in several processes.
 type simple struct {
 	listing
 	thread int

@@ -16,8 +16,8 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// Article 1, part 1. Every process has a thread 1, so two holders have the same value, and a release that
-// compares it confuses them.
+// Article 1 says in part 2 that the value of part 1 can repeat: every process has a thread 1, so two holders
+// have the same value, and a release that compares it confuses them.
 func TestThreadIDIsNotUnique(t *testing.T) {
 	inBubble(t, func(b testBubble) {
 		first := &simple{b.process().listing(), mainThread}
@@ -56,7 +56,7 @@ func TestThreadTokenIsReused(t *testing.T) {
 	}
 }
 
-// Article 1, part 2 says that exclusion fails when C acquires the lock after A's DEL. It fails earlier: a
+// Article 1, part 2 shows that B and C both work after A's DEL. It leaves out that exclusion fails earlier: a
 // millisecond after the end of the lease, A and B both work, without any DEL.
 func TestExclusionEndsWithTheLease(t *testing.T) {
 	for _, listing := range []string{"article1/simple", "article1/owner"} {
@@ -73,8 +73,8 @@ func TestExclusionEndsWithTheLease(t *testing.T) {
 	}
 }
 
-// Article 1, part 3 calls the script the final form. The script refuses A's release, but A has already
-// overwritten B's write.
+// Article 1, part 3 makes the release safe, and does not discuss late writes. The script refuses A's release,
+// but A has already overwritten B's write.
 func TestLuaAllowsLateWrite(t *testing.T) {
 	lateWrite := func(w *world.World) {
 		w.A.TryLock(lease)
@@ -96,8 +96,8 @@ func TestLuaAllowsLateWrite(t *testing.T) {
 	require.Contains(t, write.Violation.Text, "accepted a write by A after one by a newer holder")
 }
 
-// Articles 1 and 2. No other command runs during a script, but a script is not rolled back: an invalid
-// lease stops it in the middle, and the key that it has set never expires.
+// A script is atomic as article 1 defines it: no other command runs during it. But it is not rolled back: an
+// invalid lease stops the script of article 2 in the middle, and the key that it has set never expires.
 func TestScriptErrorIsNotRolledBack(t *testing.T) {
 	inBubble(t, func(b testBubble) {
 		err := b.redis.Eval(b.Context(), acquireSource, []string{lockKey}, "mine", "ten").Err()
@@ -107,8 +107,8 @@ func TestScriptErrorIsNotRolledBack(t *testing.T) {
 	})
 }
 
-// Article 1, part 3. Creating the script object does not load the script. The first release sends it, and
-// again after a restart or SCRIPT FLUSH.
+// Article 1, part 3 preloads the script into the process. Redis gets it with the first release, and again
+// after a restart or SCRIPT FLUSH.
 func TestNewScriptSendsNothing(t *testing.T) {
 	inBubble(t, func(b testBubble) {
 		p := b.process()

@@ -9,11 +9,11 @@ import (
 //go:embed acquire.lua
 var acquireSource string
 
-// constantToken is in the article's main program, so every process that runs it has the same token.
+// constantToken stands for the value that the article's demo passes to the lock.
 const constantToken = "unique"
 
-// luaAcquire is article 2, way 3: SETNX and EXPIRE in one script, the release in another, each sent as
-// text. The fault: the token is a constant, so the release accepts every process as the owner.
+// luaAcquire is article 2, method 3: SETNX and EXPIRE in one script, the release in another, each sent as
+// text. The caller passes the token. With the demo's constant, the release accepts every process as the owner.
 type luaAcquire struct {
 	listing
 	token string

@@ -9,10 +9,10 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// setnxExpire is article 2, way 1: SETNX, then EXPIRE; the release reads the value twice, compares both
-// and sends DEL. The faults: a process that crashes between SETNX and EXPIRE leaves a lock that never
-// expires, and the release compares the value with itself, because TryLock does not store it. So every
-// process can release the lock.
+// setnxExpire is article 2, method 1: SETNX, then EXPIRE; the release reads the value twice, compares both
+// and sends DEL. The faults: a crash between SETNX and EXPIRE, a gap that the article names, leaves a lock
+// that never expires; and the release compares the value with itself, because TryLock does not keep it. So
+// every process can release the lock.
 type setnxExpire struct{ listing }
 
 // TryLock has a bug: the process can crash between the two commands.

@@ -14,8 +14,8 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// Article 2, way 1. The process crashes between SETNX and EXPIRE. The article expects a lock that ends too
-// early, but the key is still there after a year.
+// Article 2, method 1. The process crashes between SETNX and EXPIRE. The article names this gap, but says that
+// the lock may then expire too early. The key is still there after a year.
 func TestSetnxWithoutExpireNeverExpires(t *testing.T) {
 	report := run(t, "article2/setnx-expire", judge.NoOrphan, func(w *world.World) {
 		w.A.PauseBefore("expire")
@@ -31,7 +31,7 @@ func TestSetnxWithoutExpireNeverExpires(t *testing.T) {
 	require.Zero(t, refused.Ends, "it has no TTL")
 }
 
-// Article 2, way 1. The release compares the value with itself, so a process that never held the lock can
+// Article 2, method 1. The release compares the value with itself, so a process that never held the lock can
 // release it.
 func TestSelfCompareReleasesOthersLock(t *testing.T) {
 	inBubble(t, func(b testBubble) {
@@ -43,7 +43,7 @@ func TestSelfCompareReleasesOthersLock(t *testing.T) {
 	})
 }
 
-// Article 2, way 1. With a comparison against its own value, as in article 1, part 2, the release is still
+// Article 2, method 1. With a comparison against its own value, as in article 1, part 2, the release is still
 // GET and then DEL, and the owner can change between them.
 func TestOwnerChangesBeforeDEL(t *testing.T) {
 	report := simulations.Play(t, race(t, "gc-pause"), find(t, "article1/owner"))
@@ -53,8 +53,8 @@ func TestOwnerChangesBeforeDEL(t *testing.T) {
 	require.Equal(t, "A deleted the lock that B holds", report.Violation.Text)
 }
 
-// Article 2, way 3. The script compares, but all processes have the same token: A's late release deletes
-// B's lock, and reports success.
+// Article 2, method 3. If all processes pass the constant of the demo, A's late release deletes B's lock, and
+// reports success. With a token for each holder, the release is safe.
 func TestConstantTokenReleasesOthersLock(t *testing.T) {
 	report := simulations.Play(t, race(t, "misdelete"), find(t, "article2/lua-acquire"))
 	require.Equal(t, verdict.Broken, report.Verdict)
@@ -63,12 +63,14 @@ func TestConstantTokenReleasesOthersLock(t *testing.T) {
 	unique := subject("lua-acquire with a token for each holder", func(l listing) locks.Locker {
 		return &luaAcquire{l, newProcess()}
 	})
-	require.Equal(t, verdict.Holds, simulations.Play(t, race(t, "misdelete"), unique).Verdict)
+	for _, name := range []string{"misdelete", "gc-pause"} {
+		require.Equal(t, verdict.Holds, simulations.Play(t, race(t, name), unique).Verdict, name)
+	}
 }
 
-// The table of article 2 says that SETNX is not atomic, and slower than a script. That is true of SETNX and
-// EXPIRE, which are two commands and two round trips. SET with NX and EX is one command and one round
-// trip, like the script, and sends fewer bytes.
+// The table of article 2 rightly rates SETNX with EXPIRE below a script: they are two commands and two round
+// trips. It leaves out SET with NX and EX, which is one command and one round trip, like the script, and
+// sends fewer bytes.
 func TestSetNXEXIsOneCommand(t *testing.T) {
 	const oneWay = 5 * time.Millisecond
 	cost := func(name string) (commands []any, took time.Duration, bytes int) {

@@ -7,7 +7,7 @@ import (
 )
 
 // blockBudget is article 3, the lock that waits with a time limit. The faults: only the sleeps count, so
-// each call to Redis prolongs the wait; there is one attempt too many; and no attempt follows the last sleep.
+// each call to Redis prolongs the wait; and the last sleep begins at the limit, with no attempt after it.
 type blockBudget struct{ try }
 
 // Lock polls until the sleeps add up to the time limit of ctx.

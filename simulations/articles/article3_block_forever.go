@@ -8,9 +8,9 @@ import (
 // pause is the time between two attempts. The article names the constant without its value.
 const pause = 100 * time.Millisecond
 
-// blockForever is article 3, the lock that waits: it tries, sleeps, and tries again. The fault: only
-// acquiring the lock or an error of Redis ends the wait, and the caller cannot cancel it. Besides, all
-// waiters sleep equally long, so they always try at the same time.
+// blockForever is article 3, the lock that is meant to wait without a limit: it tries, sleeps, and tries
+// again, until it has the lock or Redis returns an error. All waiters sleep equally long, so those that
+// start together also retry together.
 //
 // In Java, another thread can interrupt the sleeping thread. Go has no equivalent.
 type blockForever struct{ try }

@@ -25,8 +25,8 @@ func TestValueIsRequestID(t *testing.T) {
 	})
 }
 
-// Article 3, block-forever. The lock is never released, and the context ended after a second. Ten minutes
-// and 6,000 attempts later, Lock still waits.
+// Article 3, block-forever waits without a limit, as the article intends. The lock is never released, and the
+// context ended after a second. Ten minutes and 6,000 attempts later, Lock still waits.
 func TestBlockForeverCannotBeCancelled(t *testing.T) {
 	inBubble(t, func(b testBubble) {
 		p := b.process()

@@ -8,8 +8,8 @@ import (
 )
 
 // try is article 3, the lock that does not wait: SET NX EX with a request ID from the caller, and a
-// release in a script. The faults: nothing checks that the ID is unique; and for an unknown type of
-// client, Unlock reports a lock that is not held, and sends nothing.
+// release in a script. The caller must make the ID unique. For an unknown type of client, Unlock sends
+// nothing, and fails as it does for a lock that is not held.
 //
 // The article's lease is a constant; here the caller passes it.
 type try struct {

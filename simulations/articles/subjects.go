@@ -1,4 +1,4 @@
-// Package articles contains the locks of three articles with all their faults, so that the simulator can
+// Package articles contains the locks of three articles as they are printed, so that the simulator can
 // judge them like any other lock. Do not use them for anything else. Start with Subjects, which lists
 // them; each lock is in a file of its own. The folder java has the same locks in Java.
 package articles

@@ -1,6 +1,6 @@
 package articles;
 
-/** Article 3, the lock that waits. The fault: only acquiring the lock or an error ends the wait, and no limit does. */
+/** Article 3, the lock that is meant to wait without a limit. */
 public class BlockForever extends Try {
     protected static final long PAUSE_MILLIS = 100;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.data.redis.core.script.RedisScript;
 
-/** Article 1, part 3. The fault: unlock ignores the reply 0, so a holder does not learn that its lease had ended. */
+/** Article 1, part 3. The release ignores the reply 0, so a holder does not learn that its lease had ended. */
 public class Lua extends Owner {
     private static final RedisScript<Long> UNLOCK = RedisScript.of(new ClassPathResource("unlock.lua"), Long.class);
 

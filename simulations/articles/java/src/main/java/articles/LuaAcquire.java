@@ -1,6 +1,6 @@
 package articles;
 
-/** Article 2, way 3. The fault: all processes have the same token, so each can release the lock of another. */
+/** Article 2, method 3, with a constant token as in the article's demo: each process can release another's lock. */
 public class LuaAcquire extends JedisListing {
     private static final String ACQUIRE = script("acquire.lua");
     private static final String UNLOCK = script("unlock.lua");

@@ -2,7 +2,7 @@ package articles;
 
 import java.util.UUID;
 
-/** Article 1, part 2. The fault: the owner can change between GET and DEL. */
+/** Article 1, part 2. The fault, which part 3 explains: the owner can change between GET and DEL. */
 public class Owner extends SpringListing {
     private static final String PROCESS = UUID.randomUUID() + "-";
 

@@ -3,7 +3,7 @@ package articles;
 import java.util.UUID;
 
 /**
- * Article 2, way 1. The faults: a process that crashes between SETNX and EXPIRE leaves a lock that never expires, and
+ * Article 2, method 1. The faults: a process that crashes between SETNX and EXPIRE leaves a lock that never expires, and
  * the release compares the value with itself.
  */
 public class SetnxExpire extends JedisListing {

@@ -1,6 +1,6 @@
 package articles;
 
-/** Article 1, part 1. The fault: DEL does not check the owner. */
+/** Article 1, part 1. The fault, which part 2 explains: DEL does not check the owner. */
 public class Simple extends SpringListing {
     public Simple(String host, int port, String name) {
         super(host, port, name);

@@ -3,7 +3,7 @@ package articles;
 import java.util.UUID;
 import redis.clients.jedis.params.SetParams;
 
-/** Article 3, the lock that does not wait. The fault: nothing checks that the caller's request ID is unique. */
+/** Article 3, the lock that does not wait. In the article, the caller must pass a unique request ID. */
 public class Try extends JedisListing {
     private static final String UNLOCK = script("unlock.lua");
 
