@@ -48,6 +48,7 @@ FIRST_BUILD := The first time, Go downloads and builds what the lab needs: a min
 NEXT_BUILD := Building the lab, because its source code has changed ...
 BUILD_PEERS := Building the adapters of the libraries, and running the races ...
 MEASURE := Measuring the locks on a Redis server: this takes minutes ...
+TEST_STAGES := Testing the five stages and the races ...
 TEST := Running the quick tests of every package: this takes a minute or two ...
 TEST_REDIS := Testing on real Redis servers: this takes minutes ...
 NO_COMPILER := Without a C compiler, no test runs with the race detector.
@@ -66,6 +67,7 @@ FIRST_BUILD := 第一次运行时，Go 要下载并编译所需的代码，需�
 NEXT_BUILD := 源代码有改动，正在重新编译……
 BUILD_PEERS := 正在编译各个库的适配代码，并运行故障场景……
 MEASURE := 正在 Redis 服务器上测量每把锁的开销，需要几分钟……
+TEST_STAGES := 正在测试五个阶段和故障场景……
 TEST := 正在运行所有包的快速测试，需要一两分钟……
 TEST_REDIS := 正在真实的 Redis 上测试，需要几分钟……
 NO_COMPILER := 没有 C 编译器，测试时不做竞态检测。
@@ -106,7 +108,8 @@ help:
 	@echo '           make replay STAGE=2 SCHEDULE=AAAtBA repeat one run'
 	@echo '           make play STAGE=2                   break a lock in a game'
 	@echo 'Your lock  make judge LOCK=../my-project/lock  test your own lock'
-	@echo 'Project    make test                           run the quick tests: a minute'
+	@echo 'Project    make test-stages                    test stages and races: seconds'
+	@echo '           make test                           run the quick tests: a minute'
 	@echo '           make help-more                      list checks, costs and documents'
 
 help-more:
@@ -140,7 +143,8 @@ help:
 	@echo '           make replay STAGE=2 SCHEDULE=AAAtBA 复现一次运行'
 	@echo '           make play STAGE=2                   游戏：由你决定执行顺序，让锁出错'
 	@echo '你的锁     make judge LOCK=../my-project/lock  测试你自己的锁'
-	@echo '项目       make test                           运行快速测试（一分钟）'
+	@echo '项目       make test-stages                    测试五个阶段和故障场景（几秒）'
+	@echo '           make test                           运行快速测试（一分钟）'
 	@echo '           make help-more                      更多命令：检查、开销、文档'
 
 help-more:
@@ -168,8 +172,8 @@ lab:
 THEIRS = $${PROGRAM:+PROGRAM=$$PROGRAM}$${JAVA_LOCK:+JAVA_LOCK=$$JAVA_LOCK JAVA_CP=$$JAVA_CP}$$LOCK
 
 # begin make-rules
-TARGETS := stage% diff% shop exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
-.PHONY: shop progress race matrix beyond report peers explore replay play judge test help-more test-redis soak check bench room docs growth bench-explore
+TARGETS := stage% diff% shop exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
+.PHONY: shop progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
 VARIABLES := ACTORS CASE EXPIRIES FAULTS FORMAT HANDLER JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SAVE SCHEDULE SHOW STAGE
 export $(VARIABLES)
 TOOL_VARIABLES := GO% CGO_% CC CXX %PATH %HOME %_PROXY %_proxy LC_% TERM TMPDIR TZ SHELL REQUIRE_% JAVA_TOOL_OPTIONS NODE_%
@@ -273,6 +277,11 @@ bench:
 	@cd simulations/peers && sh ../../$(COMPILE) -test ./bench && go test -c -vet=off -o ../../.build/bench ./bench && \
 		../../.build/bench -test.run '^TestMeasure$$' -test.timeout 60m -measure $(if $(SAVE),-save)
 	$(if $(SAVE),@$(MAKE) --no-print-directory docs)
+
+COURSE = $(wildcard ./stage[1-5]_*) ./simulations
+test-stages:
+	@$(info $(TEST_STAGES))sh $(COMPILE) -test $(COURSE)
+	@go test -vet=off $(COURSE)
 
 # make check runs all tests, go vet and the race detector. The tests of userlock begin first, because they mostly wait.
 test:

@@ -38,6 +38,7 @@ var _ = translate.Add(translate.Table{
 	"repeat one run":                      "复现一次运行",
 	"break a lock in a game":              "游戏：由你决定执行顺序，让锁出错",
 	"test your own lock":                  "测试你自己的锁",
+	"test stages and races: seconds":      "测试五个阶段和故障场景（几秒）",
 	"run the quick tests: a minute":       "运行快速测试（一分钟）",
 	"list checks, costs and documents":    "更多命令：检查、开销、文档",
 	"test on real servers: minutes":       "在真实的 Redis 上测试（几分钟）",

@@ -147,6 +147,12 @@ var table = []Command{
 	},
 
 	{
+		Group: "Project", Target: "test-stages",
+		Examples: []Example{{
+			Help:        "test stages and races: seconds",
+			WithoutMake: "`go test -vet=off ./stage1_setnx ./stage2_owner_token ./stage3_lua ./stage4_blocking ./stage5_renewal ./simulations`",
+		}},
+	}, {
 		Group: "Project", Target: "test",
 		Examples: []Example{{
 			Help:        "run the quick tests: a minute",
