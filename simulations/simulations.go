@@ -2,6 +2,8 @@
 // get. Play runs a race on a lock, and its documentation shows how to judge a lock of your own. Package
 // world executes the steps of a race. Start with this file; then read misdelete.go or any other race,
 // staircase.go (the expected verdicts) and stages.go.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package simulations
 
 import (

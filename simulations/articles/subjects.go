@@ -1,6 +1,8 @@
 // Package articles contains the locks of three articles as they are printed, so that the simulator can
 // judge them like any other lock. Do not use them for anything else. Start with Subjects, which lists
 // them; each lock is in a file of its own. The folder java has the same locks in Java.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package articles
 
 import (

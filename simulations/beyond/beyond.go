@@ -2,6 +2,8 @@
 // can: fenced has a fencing token, for a store that refuses late writes, and quorum locks a majority of
 // several Redis servers. The third, native, is stage 3 without a script. simulations/docs has a page for each:
 // fencing.md, quorum.md and delex.md.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package beyond
 
 import (

@@ -5,6 +5,8 @@
 // from the lab's, subscription.go finds subscriptions that are not closed, and client.go finds
 // connections that would leave the simulation. Package bubble/sync has mutexes that a bubble can
 // wait for.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package bubble
 
 import (

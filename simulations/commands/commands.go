@@ -1,6 +1,8 @@
 // Package commands lists what the lab can do. table.go has the table: add a command there, and its function
 // in package lab. The help, the rules in the Makefile (help.go) and the page simulations/docs/commands.md (reference.go)
 // are written from it.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package commands
 
 import (

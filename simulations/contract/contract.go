@@ -4,6 +4,8 @@
 // locks, waiting.go and network.go those for a lock that waits, and context.go those for a lock with a Context.
 // process.go has the processes of a rule, check.go says how it fails, transcript.go records the commands before
 // that, and wire.go injects network faults into a client.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package contract
 
 import (

@@ -1,5 +1,7 @@
 // Package cputime measures the CPU time that this process has consumed. Other than real time, it does not pass
 // while other programs use the processor, so a limit means the same on a busy machine.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package cputime
 
 import "time"

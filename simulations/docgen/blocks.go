@@ -37,7 +37,6 @@ func (g *Generator) blocks() map[string]Block {
 		"diff":          {Args: 3, Write: g.diff},
 		"sql":           {Args: 1, More: true, Write: g.sql},
 		"package-graph": {Write: g.packageGraph},
-		"package-table": {Write: g.packageTable},
 
 		// The commands of the lab.
 		"make-help":    {Write: func([]string) (string, error) { return commands.MakeHelp(), nil }},

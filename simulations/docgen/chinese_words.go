@@ -101,19 +101,6 @@ var chineseWords = map[string]string{
 	"one connection never replies":           "一个连接始终没有响应",
 	"a long pause before a write":            "写入之前长时间暂停",
 	"a replica takes over without the lock":  "主从切换，锁还没同步",
-
-	// The roles of the packages.
-	"role":                    "职责",
-	"packages":                "包",
-	"engine":                  "引擎",
-	"check of a lock":         "检验锁",
-	"check of an application": "检验业务代码",
-	"code of users":           "用户的代码",
-	"servers and clock":       "服务器和时钟",
-	"more locks":              "其他锁",
-	"course and commands":     "课程和命令",
-	"output and documents":    "输出和文档",
-	"utilities":               "工具",
 }
 
 // Parts of the documents that other packages write.

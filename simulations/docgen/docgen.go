@@ -1,6 +1,8 @@
 // Package docgen keeps the generated parts of the documents up to date: tables, timelines, code excerpts and
 // pictures that follow from a run or from the source code. Start with Generator; blocks.go lists the kinds
 // of blocks, and document.go finds them in a file.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package docgen
 
 import (

@@ -23,7 +23,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/explorer.md":        "exploration-table exploration",
 		"simulations/docs/races.md":           "races promises",
 		"simulations/docs/game.md":            "play",
-		"simulations/docs/architecture.md":    "package-table package-graph",
+		"simulations/docs/architecture.md":    "package-graph",
 		"simulations/docs/commands.md":        "commands without-make",
 		"simulations/docs/fencing.md":         "race sql sql sql sql",
 		"simulations/docs/postgres.md":        "code",

@@ -31,12 +31,6 @@ func TestASectionInOneLanguageOnly(t *testing.T) {
 	}
 }
 
-func TestEveryRoleIsTranslated(t *testing.T) {
-	for _, role := range roles {
-		require.Contains(t, chineseWords, role.name)
-	}
-}
-
 // The language of a generated block is that of its document, and not that of the terminal.
 func TestBlocksHaveTheLanguageOfTheirDocument(t *testing.T) {
 	translate.Add(translate.Table{"the lease ends": "锁过期"})

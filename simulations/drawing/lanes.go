@@ -1,5 +1,7 @@
 // Package drawing renders a trace as text. Begin with Lanes, a table with a lane for each process. The
 // words in it are in steps.go, event.go and command.go; the package picture uses them, too.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package drawing
 
 import (

@@ -3,6 +3,8 @@
 // servers; this file has the server. A command arrives through conn.go, is recorded by command_log.go and,
 // if it is a script, can be answered by script_cache.go. keys.go reads the data, and faults.go has the
 // faults of a server.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package embedded
 
 import (

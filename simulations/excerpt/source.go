@@ -1,6 +1,8 @@
 // Package excerpt takes from source files the lines that a lesson or a document shows: a function or a
 // file without comments (source.go), some of its lines (select.go), or the changes between two versions
 // (diff.go). A line keeps its line feed.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package excerpt
 
 import (

@@ -1,6 +1,8 @@
 // Package explorer is a model checker for locks: Explore executes every interleaving within bounds, and
 // Replay one of them. It does not know what a command means. Begin with simulations/docs/explorer-design.md, which follows one
 // exploration through the files, and with explore.go.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package explorer
 
 import (

@@ -13,6 +13,8 @@
 //   - upstream.go gives each connection a link (link.go) to the server, whose replies reply.go reads.
 //   - scripts.go and held_locks.go keep what outlives a run.
 //   - history.go and isolation.go keep runs independent, and own_clock.go notices timestamps.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package external
 
 import (

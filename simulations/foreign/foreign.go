@@ -14,6 +14,8 @@
 //   - adapter.go builds a lock with any client as a program of its own.
 //
 // The rebuilt packages call package standin.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package foreign
 
 import (

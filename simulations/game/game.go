@@ -2,6 +2,8 @@
 // sees follows from the moves so far. They are a schedule of package explorer, and are replayed from the
 // beginning each time. Start with Play in this file. input.go has the commands of the player, position.go
 // replays the moves, goal.go finds out what can be won, and hint.go, moves.go and screen.go write the text.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package game
 
 import (

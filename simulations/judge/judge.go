@@ -2,6 +2,8 @@
 // then calls.go (what the locks report), server.go and owner.go (what Redis holds), admission.go (locks whose key does
 // not show the owner), handoff.go, must_own.go (what a race expects), steps.go (what only the explorer can judge),
 // record.go, holder.go and promises.go.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package judge
 
 import (

@@ -1,6 +1,8 @@
 // Package lab runs the commands that package commands lists: it runs races, explores locks, judges
 // exercises, and prints the results. Start with lab.go, which maps each command to its function. program.go is the
 // program of package locklab.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package lab
 
 import (

@@ -1,6 +1,8 @@
 // Package markdown shows Markdown in a terminal: Render. It knows the subset that the lab's documents
 // use. Start with this file; table.go aligns tables, fold.go breaks long lines of code, and colours.go
 // decides about colours.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package markdown
 
 import (

@@ -1,6 +1,8 @@
 // Package picture renders a trace as SVG. Time runs downwards, but not to scale: each step has a row.
 // Begin with this file, which computes the positions; then row.go (one step), bars.go (what lasts until
 // the next one) and svg.go (the file).
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package picture
 
 import (

@@ -1,6 +1,8 @@
 // Package preflight examines a lock before it is judged: Check. It finds out whether the lock can be
 // acquired and judged at all, and what the explorer has to know about it. Each question has a function in
 // checks.go.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package preflight
 
 import (

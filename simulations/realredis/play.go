@@ -2,6 +2,8 @@
 // Start with Play in this file. backend.go is a server as a world sees it, clock.go is the clock, and
 // url.go finds the user's own server. server.go starts throwaway servers with the program redis-server;
 // replicated.go, sentinel.go and cluster.go combine several of them. These four need a Unix.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package realredis
 
 import (

@@ -3,6 +3,8 @@
 // the races that the page shows first, and source.go finds the source code of their commands. This file writes the page:
 // page.html.tmpl has its structure, state.js finds the run that the URL names, and page.js shows it. The files whose
 // names begin with "shop" add the runs of the ticket shop.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package report
 
 import (

@@ -1,5 +1,7 @@
 // Package terminal shows long output one screen at a time. Begin with Pager; size_*.go find the size of the
 // terminal on each operating system.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package terminal
 
 import (

@@ -10,6 +10,8 @@
 //   - InText rejects them. Package embedded replaces tokens in the effects of a script, which it reuses
 //     for other tokens. If it replaced a number, it would reuse what the script has calculated with
 //     another one. A token that it misses costs only time.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package token
 
 import (

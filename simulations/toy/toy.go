@@ -1,5 +1,7 @@
 // Package toy has small locks for tests. Locker is a correct lock in which a test replaces one function by
 // a faulty one. Random combines good and bad parts, for tests that need many different locks.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package toy
 
 import (

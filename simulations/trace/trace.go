@@ -1,6 +1,8 @@
 // Package trace defines the record of a run as data: a Trace is a list of Events. The judge records
 // it; drawing and picture render it. encoding/json writes it, with times in nanoseconds, and reads it
 // back.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package trace
 
 import (

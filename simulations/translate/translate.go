@@ -1,5 +1,7 @@
 // Package translate shows English texts in Chinese. Each package adds the texts that it prints, in a file
 // chinese.go. JSON stays English.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package translate
 
 import (

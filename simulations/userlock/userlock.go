@@ -3,6 +3,8 @@
 // child, result.go has what it returns, and crash.go explains how it ended if the lock ended it. In the
 // child, child.go receives the request, examine.go looks at the lock, and steps.go and all_steps.go judge it.
 // handler.go judges an exercise of the ticket shop instead. conclusion.go draws the conclusion from the result.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package userlock
 
 import (

@@ -1,5 +1,7 @@
 // Package verdict reports what runs say about a lock. Begin with Report, the result of a race or of an
 // exploration; then run.go, which runs a race and reports on it.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package verdict
 
 import (

@@ -4,6 +4,8 @@
 // of the ticket shop.
 //
 // Each exercise is a package that only its own test imports, so that the lab works while it does not compile.
+//
+// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package workshop
 
 import (
