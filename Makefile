@@ -46,6 +46,7 @@ NEAREST := There is no "make %s". Did you mean "make %s"?
 ALL_TARGETS := "make help" lists all commands.
 FIRST_BUILD := The first time, Go downloads and builds what the lab needs: a minute or two.
 NEXT_BUILD := Building the lab, because its source code has changed ...
+CHANGED_STAGE := You have changed a stage. Correct it, or restore all stages but no exercise:
 BUILD_PEERS := Building the adapters of the libraries, and running the races ...
 MEASURE := Measuring the locks on a Redis server: this takes minutes ...
 TEST_STAGES := Testing the five stages and the races ...
@@ -65,6 +66,7 @@ NEAREST := 没有命令 "make %s"。你想输入的是 "make %s" 吗？
 ALL_TARGETS := 用 "make help" 查看所有命令。
 FIRST_BUILD := 第一次运行时，Go 要下载并编译所需的代码，需要一两分钟。
 NEXT_BUILD := 源代码有改动，正在重新编译……
+CHANGED_STAGE := 你修改了某个阶段。请改正它，或者还原所有阶段（练习不受影响）：
 BUILD_PEERS := 正在编译各个库的适配代码，并运行故障场景……
 MEASURE := 正在 Redis 服务器上测量每把锁的开销，需要几分钟……
 TEST_STAGES := 正在测试五个阶段和故障场景……
@@ -159,6 +161,8 @@ help-more:
 endif
 # end
 
+STAGE_FILES := "stage*" ":^*/exercise*"
+
 # Go is asked to build the lab's program only if a file has changed, because that alone takes a second.
 lab:
 	@if [ ! -e $(LAB) ]; then echo '$(FIRST_BUILD)' >&2; \
@@ -166,7 +170,8 @@ lab:
 		-o -cnewer $(LAB) ! -name '*.md' -print) && [ -z "$$changed" ]; then exit 0; \
 	else echo '$(NEXT_BUILD)' >&2; fi; \
 	mkdir -p .build && touch .build/started && sh $(COMPILE) ./simulations/locklab && \
-	go build -o $(LAB) ./simulations/locklab && touch -r .build/started $(LAB)
+	go build -o $(LAB) ./simulations/locklab && touch -r .build/started $(LAB) || \
+	{ [ -z "$$(git status --porcelain -- $(STAGE_FILES) 2> /dev/null)" ] || printf '%s\n' '$(CHANGED_STAGE)' '  git checkout HEAD -- $(STAGE_FILES)' >&2; exit 1; }
 
 # A lock of the user: the folder of a Go package, the command of a program in another language, or a class in Java.
 THEIRS = $${PROGRAM:+PROGRAM=$$PROGRAM}$${JAVA_LOCK:+JAVA_LOCK=$$JAVA_LOCK JAVA_CP=$$JAVA_CP}$$LOCK

@@ -1,5 +1,5 @@
 // Package simulations defines the races, one in each file, and the verdict that each lock is expected to
-// get. Play runs a race on a lock, and its documentation shows how to judge a lock of your own. Package
+// get. Play runs a race on a lock. Package
 // world executes the steps of a race. Start with this file; then read misdelete.go or any other race,
 // staircase.go (the expected verdicts) and stages.go.
 //

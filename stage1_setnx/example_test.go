@@ -12,7 +12,7 @@ import (
 	setnx "redislocklab/stage1_setnx"
 )
 
-// sell calls work while it holds the lock "stock", for at most 10 seconds.
+// sell calls work with the lock "stock", whose lease is 10 seconds.
 func sell(ctx context.Context, client *redis.Client, work func()) error {
 	lock := setnx.New(client, "stock")
 	acquired, err := lock.TryLock(ctx, 10*time.Second)

@@ -21,7 +21,7 @@ func (g *Generator) blocks() map[string]Block {
 		"race":         {Args: 2, Write: g.race},
 		"timeline":     {Args: 2, Write: g.timeline},
 		"side-by-side": {Args: 3, More: true, Write: g.sideBySide},
-		"broken-races": {Args: 1, Write: g.brokenRaces},
+		"broken-races": {Args: 2, Write: g.brokenRaces},
 
 		// Tables and lists.
 		"stage-comparison":    {Write: g.stageComparison},

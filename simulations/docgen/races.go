@@ -34,7 +34,8 @@ func runAsText(run report.Run) string {
 	return markdown.Fence("text", fmt.Sprintf("%s\n\n%s", heading, run))
 }
 
-// brokenRaces lists the races that break a lock, and those that do not fit it.
+// brokenRaces lists the races that break a lock, and those that do not fit it: args are the lock, and the race to
+// suggest.
 func (g *Generator) brokenRaces(args []string) (string, error) {
 	lock := args[0]
 	races := map[verdict.Verdict][]string{}
@@ -52,8 +53,7 @@ func (g *Generator) brokenRaces(args []string) (string, error) {
 			text += fmt.Sprintf("%-7s %s\n", v, strings.ReplaceAll(list, "\n", "\n        "))
 		}
 	}
-	first := races[verdict.Broken][0]
-	return markdown.Fence("text", text+"\n"+commands.Make("race", first, commands.Stage(lock))+"\n"), nil
+	return markdown.Fence("text", text+"\n"+commands.Make("race", args[1], commands.Stage(lock))+"\n"), nil
 }
 
 // promises lists the promises that the races judge.

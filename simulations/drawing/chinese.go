@@ -70,6 +70,7 @@ var _ = translate.Add(translate.Table{
 	"not told":    "没有通知",
 	"it is not":   "并未丢失",
 	"its own":     "自己的锁",
+	"no reply":    "无响应",
 	"dead":        "已崩溃",
 	"needless":    "本可避免",
 	"left behind": "没有释放",

@@ -40,7 +40,12 @@ func RawSteps(tr trace.Trace) []Step { return stepsWith(tr, wording{rawAction, r
 // wording describes the two parts of an event.
 type wording struct{ action, result func(trace.Event) string }
 
-func explainedResult(e trace.Event) string { return result(explained(e)) }
+func explainedResult(e trace.Event) string {
+	if e.Kind == trace.Lost && e.Command.Reply.Text == "" {
+		return translate.Text("no reply") // "lost" alone seems to be about the lock
+	}
+	return result(explained(e))
+}
 
 func stepsWith(tr trace.Trace, describe wording) (steps []Step) {
 	nth := make([]int, 1, len(tr)+1) // the step of each event, both counted from 1

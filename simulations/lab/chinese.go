@@ -13,7 +13,7 @@ var _ = translate.Add(translate.Table{
 	// Lessons.
 	solutionPrompt: "回车退出，去做练习；s 加回车直接看答案。",
 	showMore:       "SHOW=more 显示选读部分",
-	noOptionalPart: "这一课没有选读部分",
+	noOptionalPart: "只有第 1 到 5 课有选读部分",
 
 	// Races and locks.
 	"One race on one lock: %s":                             "在一把锁上运行一个故障场景：$1",
@@ -68,7 +68,7 @@ var _ = translate.Add(translate.Table{
 	"Random schedules for a minute:":          "随机执行一分钟：",
 	"%s: random schedules for %s, out of %s.": "$1：随机执行 $2，范围：$3。",
 	"No promise broke in %d runs. This is no proof. The table shows how likely it was, at least, to find a mistake of each depth (simulations/docs/explorer.md):": "运行了 $1 次，没有违反保证，但这不是证明。下表是发现各个深度的错误的最低概率（见 simulations/docs/explorer.md）：",
-	onServer:                   "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换和穷举仍是模拟的。",
+	onServer:                   "下面的场景在 REDIS_URL 的服务器上按真实时间运行。没有等待者的场景比文中快十倍：10 秒的租约只需 1 秒。主从切换和穷举仍是模拟的。可能需要一分钟。",
 	downloading:                "正在下载第 $1 个模块：$2",
 	compiling:                  "正在编译：第 $1 个包，共 $2 个",
 	compilingLock:              "正在编译这把锁：第 $1 个包，共 $2 个",

@@ -27,7 +27,7 @@ var _ = translate.Add(translate.Table{
 	firstStage: "第 1 阶段是起点，可以与 simulations/articles/article2_setnx_expire.go 对比",
 
 	"Expected:":      "预期：",
-	lessonDoesNotFit: "本课讲解的是另一种结果，所以不再显示。",
+	lessonDoesNotFit: "代码的行为与本课的讲解不再一致，所以本课到此为止。",
 	serverMayDiffer:  "原因也可能是 REDIS_URL 指定的服务器。不设置这个变量时，故障场景在模拟环境里运行。",
 	restoreWithGit:   "可以用 git 还原代码。这会丢弃你对锁的修改，但保留你的练习：",
 	restoreByCopying: "要还原代码，请从本项目的压缩包里重新复制 $1，但不要覆盖其中的练习。",

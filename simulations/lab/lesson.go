@@ -27,11 +27,11 @@ const whyALock = "why-a-lock.md"
 const (
 	solutionPrompt = "Enter quits, for the exercise; s and Enter shows the solution. "
 	showMore       = "SHOW=more shows its optional part"
-	noOptionalPart = "this lesson has no optional part"
+	noOptionalPart = "only lessons 1 to 5 have an optional part"
 )
 
 const onServer = "The races below run on the server of REDIS_URL, in real time. Races without a waiting process are " +
-	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers and explorations are simulated."
+	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers and explorations are simulated. This can take a minute."
 
 // section begins a section of a lesson.
 var section = regexp.MustCompile(`(?m)^##+ `)

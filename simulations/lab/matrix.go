@@ -40,7 +40,7 @@ func (l *Lab) matrix(args []string) error {
 	return exitStatus(1)
 }
 
-const marksUnexpected = "^^^^^^ marks a verdict that is not the expected one, or that breaks another promise. The first of these runs: %s"
+const marksUnexpected = "^^^^^^ marks a verdict that is not the expected one, or that breaks another promise. To see the first one: %s"
 
 // matrix is the table of make matrix while it is printed.
 type matrix struct {

@@ -74,6 +74,9 @@ func (l *Lab) shopRun(args []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if err := l.checkStage(h.Name); err != nil { // a changed lock need not damage the data, but the text describes its replies
+		return "", err
+	}
 	result, err := shopcheck.Explore(l.T, h, s)
 	if err != nil {
 		return "", err
@@ -83,9 +86,8 @@ func (l *Lab) shopRun(args []string) (string, error) {
 		want = verdict.Holds
 	}
 	if got := shopVerdict(result); got != want {
-		unexpected := unexpectedRun{run: cellHeading(got, h, s) + "\n" + shopcheck.Timeline(result), want: string(want)}
-		unexpected.folders = append(sourceFolders(h.Name), "simulations/shop")
-		return "", unexpected
+		run := cellHeading(got, h, s) + "\n" + shopcheck.Timeline(result)
+		return "", unexpectedRun{run: run, want: string(want), folders: []string{"simulations/shop"}}
 	}
 	if want == verdict.Holds {
 		result, err = shopcheck.Replay(l.T, h, s, args[2])

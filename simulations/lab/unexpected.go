@@ -48,13 +48,26 @@ func (l *Lab) playAsExpected(race, lock string) (report.Run, error) {
 	return run, unexpected
 }
 
+// checkStage runs all races on a stage with playAsExpected. It does nothing for another name.
+func (l *Lab) checkStage(name string) error {
+	if _, err := simulations.FindSubject(name, simulations.Stages()); err != nil {
+		return nil
+	}
+	for _, race := range simulations.Scenarios() {
+		if _, err := l.playAsExpected(race.Name, name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // isExpected reports whether a run has the verdict want, which is "" for any. If it breaks a promise, it must be that one.
 func isExpected(r verdict.Report, want verdict.Verdict, promise judge.Invariant) bool {
 	return want == "" || r.Verdict == want && (want != verdict.Broken || r.Violation.Invariant == promise)
 }
 
 const (
-	lessonDoesNotFit = "The lesson explains another run, so it is not shown."
+	lessonDoesNotFit = "The code no longer behaves as the lesson describes, so the lesson stops here."
 	serverMayDiffer  = "The server of REDIS_URL can also be the cause. Without that variable, the races are simulated."
 	restoreWithGit   = "To restore the code, use git. This discards your changes to the lock, but keeps your exercises:"
 	restoreByCopying = "To restore the code, copy %s again from the archive of the lab, but not its exercises."
@@ -84,7 +97,7 @@ func (l *Lab) howToRestore(folders ...string) string {
 	for _, folder := range folders {
 		path := l.path(folder)
 		paths = append(paths, path)
-		commands += fmt.Sprintf("git restore %q %q\n", path, ":^"+path+"/exercise*")
+		commands += fmt.Sprintf("git checkout HEAD -- %q \":^*/exercise*\"\n", path)
 	}
 	if _, err := os.Stat(filepath.Join(l.Root, ".git")); err != nil {
 		return fmt.Sprintf(restoreByCopying, strings.Join(paths, ", ")) + "\n"
@@ -92,7 +105,7 @@ func (l *Lab) howToRestore(folders ...string) string {
 	return restoreWithGit + "\n\n" + markdown.Fence("sh", commands)
 }
 
-// sourceFolders returns the folders whose code decides the verdicts of a lock of the lab; nil for another name.
+// sourceFolders returns the folders whose code decides the verdicts of a lock of the lab.
 func sourceFolders(lock string) []string {
 	isIn := func(subjects []locks.Subject) bool {
 		_, err := simulations.FindSubject(lock, subjects)
@@ -106,9 +119,5 @@ func sourceFolders(lock string) []string {
 	case isIn(waiters.Subjects()):
 		return []string{"stage3_lua", "simulations/internal/waiters"}
 	}
-	stage, err := simulations.FindSubject(lock, simulations.Stages())
-	if err != nil {
-		return nil
-	}
-	return []string{stage.Name}
+	return []string{lock} // a stage
 }

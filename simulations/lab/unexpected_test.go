@@ -41,7 +41,8 @@ func TestRestoringAStageKeepsItsExercise(t *testing.T) {
 		require.NoError(t, err, "%s", output)
 		return string(output)
 	}
-	sh("git init -q; git add .; printf changed > " + script + "; printf solved > " + exercise)
-	sh(regexp.MustCompile(`git restore .*`).FindString(lab.howToRestore("stage3_lua")))
+	sh("git init -q; git add .; git -c user.name=a -c user.email=a@example.com commit -qm start")
+	sh("printf changed > " + script + "; git add .; printf solved > " + exercise)
+	sh(regexp.MustCompile(`git checkout .*`).FindString(lab.howToRestore("stage3_lua")))
 	require.Equal(t, "originalsolved", sh("cat "+script+" "+exercise))
 }

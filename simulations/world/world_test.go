@@ -46,7 +46,7 @@ func TestFaultsOfAProcess(t *testing.T) {
 			w.Advance(6 * time.Second)
 			w.A.TryLock(ttl)
 		}, `
-0s SET NX PX 10s -> lost -
+0s SET NX PX 10s -> no reply -
 5s TryLock: no reply -
 6s SET NX PX 10s -> acquired A
 6s | working A`},

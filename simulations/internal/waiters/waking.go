@@ -12,8 +12,8 @@ type waking struct{ base }
 func (l waking) Lock(ctx context.Context, ttl time.Duration) error {
 	subscription := l.client.Subscribe(ctx, l.key+":free")
 	defer subscription.Close()
-	// The first event confirms the subscription. The attempt after it
-	// notices a release that came too early for a message.
+	// Redis confirms SUBSCRIBE with an event, so we try once more then:
+	// the holder may have unlocked just before we were listening.
 	events := subscription.ChannelWithSubscriptions()
 	for {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
@@ -35,7 +35,7 @@ func (l waking) Lock(ctx context.Context, ttl time.Duration) error {
 // Unlock releases the lock, even if ctx has ended, and wakes all waiters.
 func (l waking) Unlock(ctx context.Context) error {
 	ctx = context.WithoutCancel(ctx)
-	if err := l.Locker.Unlock(ctx); err != nil { // that of stage 3
+	if err := l.Locker.Unlock(ctx); err != nil { // Unlock of stage 3
 		return err
 	}
 	return l.client.Publish(ctx, l.key+":free", "").Err()
