@@ -1,0 +1,92 @@
+package peers
+
+import (
+	"context"
+	"errors"
+	"math"
+	"time"
+
+	"github.com/bsm/redislock"
+	"github.com/go-redsync/redsync/v4"
+	"github.com/redis/go-redis/v9"
+	"github.com/redis/rueidis"
+	"github.com/redis/rueidis/rueidislock"
+)
+
+// simulations/docs/choosing-a-lock.md shows these functions for readers to copy, so they use nothing of the lab.
+
+func withRedislock(ctx context.Context, client redis.Scripter, key string,
+	ttl, wait time.Duration, work func(context.Context) error) (err error) {
+	waiting, stop := context.WithTimeout(ctx, wait)
+	defer stop()
+	lock, err := redislock.Obtain(waiting, client, key, ttl, &redislock.Options{
+		RetryStrategy: redislock.LinearBackoff(100 * time.Millisecond),
+	})
+	if err != nil {
+		return err
+	}
+	defer func() {
+		err = errors.Join(err, lock.Release(context.WithoutCancel(ctx)))
+	}()
+
+	// Obtain does not say when the lease ends, so ask Redis.
+	asked := time.Now()
+	left, err := lock.TTL(waiting)
+	if err != nil {
+		return err
+	}
+	held, cancel := context.WithDeadline(ctx, asked.Add(left-ttl/100))
+	defer cancel()
+	if held.Err() != nil {
+		return held.Err()
+	}
+	return work(held)
+}
+
+func withRedsync(ctx context.Context, servers *redsync.Redsync, key string,
+	ttl, wait time.Duration, work func(context.Context) error) (err error) {
+	waiting, stop := context.WithTimeout(ctx, wait)
+	defer stop()
+	mutex := servers.NewMutex(key, redsync.WithExpiry(ttl),
+		redsync.WithTries(math.MaxInt), // the default gives up after 32
+		redsync.WithRetryDelay(100*time.Millisecond))
+	if err := mutex.LockContext(waiting); err != nil {
+		return err
+	}
+	defer func() {
+		_, unlockErr := mutex.UnlockContext(context.WithoutCancel(ctx))
+		err = errors.Join(err, unlockErr)
+	}()
+
+	held, cancel := context.WithDeadline(ctx, mutex.Until())
+	defer cancel()
+	return work(held)
+}
+
+func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
+	return rueidislock.LockerOption{
+		ClientOption: rueidis.ClientOption{InitAddress: []string{address}},
+		KeyValidity:  ttl,
+		KeyMajority:  1,           // one server; the same in all processes
+		TryNextAfter: time.Second, // the limit for a reply
+	}
+}
+
+func withRueidislock(ctx context.Context, locker rueidislock.Locker,
+	key string, wait time.Duration, work func(context.Context) error) error {
+	// A deadline would also end the lock, so a timer limits the wait.
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	timer := time.AfterFunc(wait, cancel)
+	held, release, err := locker.WithContext(ctx, key)
+	inTime := timer.Stop()
+	if err != nil {
+		return err
+	}
+	defer release()
+	if !inTime {
+		return context.Canceled
+	}
+	err = work(held)
+	return errors.Join(err, held.Err()) // release reports no loss
+}
