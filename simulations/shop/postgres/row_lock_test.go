@@ -14,7 +14,6 @@ import (
 
 // choosing-a-lock.md recommends a row lock. The second reader waits for the first transaction, and then sees its write.
 func TestRowLockMakesTheSecondReaderWait(t *testing.T) {
-	const readAndLock = readStock + " FOR UPDATE"
 	ctx := t.Context()
 	pool := pgtest.Start(t).NewSchema(t).Open(t, "test")
 	pgtest.Exec(t, pool, createEvents)

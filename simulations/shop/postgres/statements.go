@@ -22,6 +22,9 @@ const (
 ON CONFLICT DO NOTHING`
 )
 
+// readAndLock locks the row until the transaction ends.
+const readAndLock = `SELECT stock FROM events WHERE id = $1 FOR UPDATE`
+
 // The statements that shop.GuardedTx adds.
 const (
 	decrementStock = `UPDATE events SET stock = stock - 1 WHERE id = $1 AND stock > 0`
