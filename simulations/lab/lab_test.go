@@ -162,6 +162,16 @@ func TestOutputFitsTheScreen(t *testing.T) {
 	}
 }
 
+func TestBeyondShowsEachLockAndNoOtherTopic(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		text := lab.run(nil, "beyond")
+		for _, lock := range beyond.Subjects() {
+			require.Contains(t, text, "STAGE="+lock.Name)
+		}
+		require.NotContains(t, text, "ACL SETUSER")
+	})
+}
+
 func TestDocsUpdatesWhatDocsCheckReports(t *testing.T) {
 	lab := newLab(t)
 	root := t.TempDir()

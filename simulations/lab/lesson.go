@@ -109,7 +109,10 @@ func (l *Lab) printSections(text string) error {
 }
 
 // beyondPages are the pages about the locks beyond the stages.
-var beyondPages = []string{"fencing.md", "quorum.md", "delex.md"}
+var beyondPages = []string{"fencing.md", "quorum.md", "redis-configuration.md"}
+
+// beyondPart is a line in such a page that also has other topics. Only the text after it is about a lock.
+const beyondPart = "<!-- beyond -->\n"
 
 // beyond prints these pages.
 func (l *Lab) beyond([]string) error {
@@ -117,6 +120,9 @@ func (l *Lab) beyond([]string) error {
 		text, err := l.documents().Page(filepath.Join("simulations", "docs", page), l.Language)
 		if err != nil {
 			return l.showIfUnexpected(err)
+		}
+		if _, part, found := strings.Cut(text, beyondPart); found {
+			text = part
 		}
 		if i > 0 {
 			fmt.Fprintln(l.Out)

@@ -55,7 +55,7 @@ func TestServerWithoutDELEX(t *testing.T) {
 }
 
 func TestREADMEShowsTheError(t *testing.T) {
-	readme, err := os.ReadFile("../../docs/delex.md")
+	readme, err := os.ReadFile("../../docs/redis-configuration.md")
 	require.NoError(t, err)
 	require.Contains(t, strings.Join(strings.Fields(string(readme)), " "), native.ErrNoDelex.Error())
 }
