@@ -27,7 +27,7 @@ import (
 type contestant struct {
 	name          string
 	waits, renews bool
-	partial       bool // part of a lock, or a listing of an article: only lock and unlock are measured
+	fromArticle   bool // only lock and unlock are measured
 	new           func(p *process, name string) locks.Locker
 }
 
@@ -47,17 +47,10 @@ func contestants() []contestant {
 	}
 	for _, s := range articles.Subjects() {
 		if name := strings.TrimPrefix(s.Name, "article2/"); name != s.Name {
-			all = append(all, contestant{name: name, partial: true, new: holderOf(s)})
+			all = append(all, contestant{name: name, fromArticle: true, new: holderOf(s)})
 		}
 	}
 	return append(all,
-		contestant{name: "nil reply", partial: true, new: func(p *process, name string) locks.Locker {
-			return &nilReply{raw{p.clients()[0], "lock:{" + name + "}"}}
-		}},
-		contestant{name: "raw reply", partial: true, new: func(p *process, name string) locks.Locker {
-			return &rawReply{raw{p.clients()[0], "lock:{" + name + "}"}}
-		}},
-		contestant{name: "scripts of 4", partial: true, new: newScripts},
 		contestant{name: "redislock", waits: true, new: func(p *process, name string) locks.Locker {
 			lock := peers.NewCarefulRedislock(p.clients()[0], name)
 			lock.Retry = func() redislock.RetryStrategy { return &jitteredRetry{} }
@@ -71,21 +64,19 @@ func contestants() []contestant {
 		}})
 }
 
-// supported returns the contestants that work on these servers, and the names of the others.
-func supported(t *testing.T, addrs []string) (all []contestant, absent []string) {
+// supported returns the contestants that work on these servers: native needs DELEX.
+func supported(t *testing.T, addrs []string) (all []contestant) {
 	for _, c := range contestants() {
 		p := &process{wire: &wire{}, addrs: addrs}
 		lock := c.new(p, "supported-"+c.name)
-		if _, err := lock.TryLock(t.Context(), lease); errors.Is(err, native.ErrNoDelex) {
-			absent = append(absent, c.name)
-		} else {
+		if _, err := lock.TryLock(t.Context(), lease); !errors.Is(err, native.ErrNoDelex) {
 			require.NoError(t, err)
 			require.NoError(t, lock.Unlock(t.Context()))
 			all = append(all, c)
 		}
 		p.end()
 	}
-	return all, absent
+	return all
 }
 
 func holderOf(s locks.Subject) func(*process, string) locks.Locker {

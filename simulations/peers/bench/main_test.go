@@ -53,7 +53,7 @@ func TestMeasure(t *testing.T) {
 		t.Skip("only for make bench")
 	}
 	measured := run(t, 300, 20, []int{2, 8, 32, 128}, 2, 2*time.Second, 1000, lease)
-	fmt.Fprint(screen, measured, "\nGoals of the lab.\n\n", measured.targetTable())
+	fmt.Fprint(screen, measured)
 	if *save && !t.Failed() {
 		require.NoError(t, measured.save())
 	}
@@ -62,20 +62,30 @@ func TestMeasure(t *testing.T) {
 // A short measurement has all tables, and a valid chart.
 func TestShortRun(t *testing.T) {
 	measured := run(t, 2, 5, []int{2, 8, 32, 128}, 1, 200*time.Millisecond, 50, time.Second)
-	for line := range strings.Lines(measured.String() + measured.targetTable().String()) {
+	for line := range strings.Lines(measured.String()) {
 		require.LessOrEqual(t, utf8.RuneCountInString(line), 81, line)
 	}
-	require.Len(t, measured.alone, len(contestants())-len(measured.absent))
-	for _, name := range measured.absent {
-		require.Regexp(t, name+" +not measured", measured.aloneTable())
+	blocks := measured.blocks()
+	for _, c := range contestants() {
+		if c.name != "native" { // only some servers have DELEX
+			require.Contains(t, blocks["alone"](), "\n| "+c.name+" | ")
+			require.Equal(t, c.renews, strings.Contains(blocks["held"](), "\n| "+c.name+" | "), c.name)
+		}
 	}
-	saved := measured.extremes().handoffTable().Markdown()
+	require.Regexp(t, `(?m)^\| stage2 \|.* \| 3\.0 \|$`, blocks["alone"](), "the last column has the commands")
+	saved := blocks["handoff"]()
 	require.Contains(t, saved, "| stage5 | 2 |")
 	require.Contains(t, saved, "| stage5 | 128 |")
 	require.NotContains(t, saved, "| stage5 | 32 |")
 	for _, a := range measured.alone {
-		commands := max(2, map[string]float64{"stage2": 3, "quorum": 6, "setnx-expire": 5}[a.name])
-		require.InDelta(t, commands+0.4, float64(a.traffic.commands)/a.pairs, 0.5, "%s; sometimes there is a renewal", a.name)
+		most := max(2, map[string]float64{"stage2": 3, "quorum": 6, "setnx-expire": 5}[a.name])
+		fewest := most
+		if a.name == "quorum" {
+			fewest = 4 // Unlock can come before the request to the third node is sent
+		}
+		commands := float64(a.traffic.commands) / a.pairs
+		require.GreaterOrEqual(t, commands, fewest-0.1, a.name)
+		require.Less(t, commands, most+1, "%s; sometimes there is a renewal", a.name)
 	}
 	for _, h := range measured.handoffs {
 		require.Positive(t, h.times, h.name)
@@ -105,8 +115,7 @@ func run(t *testing.T, rounds, pairs int, waiters []int, times int, each time.Du
 		addrs = append(addrs, s.Addr())
 	}
 	r := results{redis: version(t, servers[0]), lease: lease}
-	all, absent := supported(t, addrs)
-	r.absent = absent
+	all := supported(t, addrs)
 	r.alone = uncontended(t, all, addrs, rounds, pairs)
 	r.handoffs = handoffs(t, all, addrs, waiters, times, each)
 	r.held = renewals(t, all, addrs, many, lease)

@@ -11,12 +11,7 @@ import (
 
 // save writes the tables and the chart into simulations/docs, in English and in Chinese.
 func (r results) save() error {
-	for block, write := range map[string]func() string{
-		"machine": r.machineList,
-		"alone":   r.aloneTable().Markdown,
-		"handoff": r.extremes().handoffTable().Markdown,
-		"held":    r.heldTable().Markdown,
-	} {
+	for block, write := range r.blocks() {
 		if err := peers.Save("performance", block, write); err != nil {
 			return err
 		}
@@ -29,6 +24,39 @@ func (r results) save() error {
 		}
 	}
 	return nil
+}
+
+// blocks returns the functions that write the blocks of the page, by name. The page has only the rows and columns that
+// its conclusions need; make bench prints all of them.
+func (r results) blocks() map[string]func() string {
+	return map[string]func() string{
+		"machine": r.machineList,
+		"alone":   withColumns(r.aloneTable(), "lock", "relative time", "quartiles", "µs", "commands").Markdown,
+		"handoff": withColumns(r.extremes().handoffTable(), "lock", "waiters", "p50, ms", "commands", "longest wait").Markdown,
+		"held":    r.renewing().heldTable().Markdown,
+	}
+}
+
+// withColumns returns a table for a document that has only the named columns.
+func withColumns(table peers.Table, names ...string) peers.Table {
+	narrow := peers.Table{Names: names, Figures: table.Figures}
+	for _, row := range table.Rows {
+		if len(row) == 0 {
+			continue
+		}
+		var cells []string
+		for _, name := range names {
+			cells = append(cells, row[slices.Index(table.Names, name)])
+		}
+		narrow.Rows = append(narrow.Rows, cells)
+	}
+	return narrow
+}
+
+// renewing returns the results with only the held locks that renew their lease.
+func (r results) renewing() results {
+	r.held = slices.DeleteFunc(slices.Clone(r.held), func(h held) bool { return !h.renews })
+	return r
 }
 
 // machineList returns the machine and the versions as a list in Markdown.

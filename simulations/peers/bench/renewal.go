@@ -14,6 +14,7 @@ import (
 // held is the cost of a lock that is held.
 type held struct {
 	name       string
+	renews     bool
 	commands   float64 // per second, for a thousand locks
 	goroutines float64 // for each lock
 	kilobytes  float64 // for each lock: heap and stacks
@@ -23,7 +24,7 @@ type held struct {
 func renewals(t *testing.T, all []contestant, addrs []string, many int, lease time.Duration) (table []held) {
 	renewalsOf(t, all[0], addrs, many, lease) // warm-up, which is not part of the result
 	for _, c := range all[1:] {
-		if !c.partial {
+		if !c.fromArticle {
 			table = append(table, renewalsOf(t, c, addrs, many, lease))
 		}
 	}
@@ -44,7 +45,7 @@ func renewalsOf(t *testing.T, c contestant, addrs []string, many int, lease time
 		require.NoError(t, err)
 		require.True(t, taken)
 	}
-	result := held{name: c.name}
+	result := held{name: c.name, renews: c.renews}
 	if c.renews {
 		before := p.wire.snapshot()
 		time.Sleep(lease)

@@ -13,7 +13,6 @@ import (
 // results has all measurements of one run.
 type results struct {
 	redis    string        // its version
-	absent   []string      // not measured, because this version lacks a command
 	lease    time.Duration // of the locks that are held
 	alone    []alone
 	handoffs []handoff
@@ -32,7 +31,7 @@ func (r results) String() string {
 
 func (r results) aloneTable() peers.Table {
 	table := peers.Table{
-		Names:    []string{"lock", "time", "quartiles", "µs", "allocations", "commands", "bytes sent", "bytes received"},
+		Names:    []string{"lock", "relative time", "quartiles", "µs", "allocations", "commands", "bytes sent", "bytes received"},
 		Headings: []string{"ratio to|the floor", "|quartiles", "|us", "allo-|cations", "com-|mands", "bytes|sent", "bytes|got"},
 		Figures:  true,
 	}
@@ -41,9 +40,6 @@ func (r results) aloneTable() peers.Table {
 		table.Rows = append(table.Rows, []string{a.name,
 			fmt.Sprintf("%.2f", a.ratio.median), fmt.Sprintf("%.2f–%.2f", a.ratio.low, a.ratio.high), fmt.Sprintf("%.0f", a.micros.median),
 			fmt.Sprintf("%.0f", a.allocations), perPair("%.1f", a.traffic.commands), perPair("%.0f", a.traffic.sent), perPair("%.0f", a.traffic.received)})
-	}
-	for _, name := range r.absent {
-		table.Rows = append(table.Rows, []string{name, "not measured"})
 	}
 	return table
 }
