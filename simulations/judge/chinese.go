@@ -52,10 +52,10 @@ var _ = translate.Add(translate.Table{
 	halfOfNoOrphan: "no-orphan（仅限崩溃）",
 
 	meanings[0].sentence: "任何命令都不会删除或修改其他进程设置的 key。",
-	meanings[1].sentence: "两个进程不会同时在临界区里，除非其中一个已收到锁丢失的通知。",
-	meanings[2].sentence: "进程崩溃后，锁最多再占用一个 TTL。支持阻塞等待的锁还要保证第二部分：响应丢失后，发送命令的进程不会被自己的 key 挡住。",
+	meanings[1].sentence: "两个进程不会同时在临界区里，除非其中一个处于暂停状态，或者已收到锁丢失的通知。",
+	meanings[2].sentence: "进程崩溃后，锁最多再占用一个 TTL。支持阻塞等待的锁还保证：响应丢失后，发送命令的进程不会被自己的 key 挡住。",
 	meanings[3].sentence: "等待不会超过设定的超时；锁空闲以后，半秒内就有等待者拿到它。",
-	meanings[4].sentence: "锁丢失时，在其他进程能加锁之前，持有者就会收到通知。",
+	meanings[4].sentence: "锁丢失时，只要持有者没有暂停，它就会在其他进程能加锁之前收到通知。",
 	meanings[5].sentence: "进程不会因为自己先前的命令而加锁失败，或者得到“未持有锁”的结果。",
 	meanings[6].sentence: "资源收到过更大的 fencing token 以后，会拒绝较小的。",
 })

@@ -36,10 +36,10 @@ var meanings = []struct {
 	sentence string
 }{
 	{OwnerOnly, "no command deletes or changes a key that another process set."},
-	{Exclusion, "two processes are never in the critical section at the same time, unless one was told that its lock is lost."},
-	{NoOrphan, CrashHalf + " Its second half, which only locks that can wait promise: a lost reply does not lock out the process that sent the command."},
+	{Exclusion, "two processes are never in the critical section at the same time, unless one is paused or was told that its lock is lost."},
+	{NoOrphan, CrashHalf + " A lock that can wait also promises that a lost reply does not lock out the process that sent the command."},
 	{BoundedWait, "a wait ends within its time limit, and a free lock reaches a waiter in less than half a second."},
-	{Told, "a holder is told of a loss before another process can acquire the lock."},
+	{Told, "a holder that is not paused is told of a loss before another process can acquire the lock."},
 	{Honest, "no process is refused, or told that it does not hold the lock, because of its own earlier command."},
 	{Fenced, "the resource rejects writes from a holder older than one that it has seen."},
 }
@@ -110,9 +110,8 @@ func (v Violation) String() string {
 }
 
 // Promises are the invariants that a lock must keep in every run. They follow from the methods that it
-// offers. Stages 1 and 2 break theirs, which their lessons are about. No stage promises Fenced, and no
-// lock promises Honest: that is about a client that resends a command or loses a reply, and few locks
-// handle that.
+// offers. Stages 1 and 2 break theirs, which their lessons are about. No stage promises Fenced. No
+// method implies Honest, so only its races test it.
 func Promises(subject locks.Subject) []Invariant {
 	lock := subject.Sample()
 	promises := []Invariant{OwnerOnly, NoOrphan}

@@ -58,7 +58,7 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 }
 
 func TestStagesBeforeTheFourthOmitTheSecondHalf(t *testing.T) {
-	const secondHalf = `crashes only|half|仅限崩溃|部分`
+	const secondHalf = `crashes only|half|can wait also|仅限崩溃|部分|还保证`
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		require.NotRegexp(t, secondHalf, lab.run(nil, "explore", "3"))
 		for _, stage := range simulations.Stages()[:3] {
