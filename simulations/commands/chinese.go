@@ -56,7 +56,7 @@ var _ = translate.Add(translate.Table{
 	"run one race on your lock":                     "在你写的锁上运行一个故障场景",
 	"run every race on one lock":                    "在一把锁上运行所有故障场景",
 	"write that page with one more run":             "在网页里加上一次指定的运行",
-	"allow more processes, expiries and faults":     "更多的进程、超时和故障",
+	"allow more processes, expiries and faults":     "更多的进程、过期和故障",
 	"try random schedules for a minute":             "随机抽取调度序列，运行一分钟",
 	"repeat it with three processes":                "换成三个进程",
 	"test a lock in another language":               "测试其他语言写的锁",

@@ -62,7 +62,7 @@ var _ = translate.Add(translate.Table{
 	"Picture:  %s":                                                    "图片：    $1",
 	"not promised by this lock: %s":                                   "这把锁不保证：$1",
 	"not tried: a crash, a lost request, a lost reply, a pause, a delay (FAULTS=1)": "没有尝试：崩溃、请求丢失、响应丢失、暂停、延迟（FAULTS=1）",
-	limits: "这个结果只在上述范围内有效，也没有尝试 Redis 主从切换。步骤、超时和故障的含义，以及锁的过期时间、等待和业务的时长，见 simulations/docs/explorer.md。",
+	limits: "这个结果只在上述范围内有效，也没有尝试 Redis 主从切换。步骤、过期和故障的含义，以及锁的过期时间、等待和业务的时长，见 simulations/docs/explorer.md。",
 	"This lock sends %d commands at once. Two processes have billions of interleavings: this takes minutes. Without an expiry, it takes seconds:": "这把锁一次发送 $1 条命令，两个进程有数十亿种执行顺序，需要几分钟。不考虑锁过期的话只要几秒：",
 	"This lock sends %d commands at once. There are too many interleavings to try all. Ctrl-C ends this. An exploration that takes seconds:":      "这把锁一次发送 $1 条命令，执行顺序太多，无法穷举，按 Ctrl-C 结束。只要几秒的命令：",
 	"Random schedules for a minute:":          "随机执行一分钟：",
