@@ -21,8 +21,8 @@ func TestAdapters(t *testing.T) {
 			if f.Checked != nil {
 				require.Equal(t, verdict.Holds, f.Verdict, f.Story)
 			}
-			if cells := documented[f.Step]; cells != nil && name == "redislock" && cells[0] != notOffered {
-				require.Equal(t, cells[0], string(f.Verdict), f.Step)
+			if cells := documented[f.Step]; cells != nil && name == "redislock" {
+				require.Equal(t, cells[0], result{race: f.Step, report: verdict.Report{Verdict: f.Verdict}}.cell(), f.Step)
 			}
 		}
 	}

@@ -17,7 +17,7 @@ func TestOutputIsTranslated(t *testing.T) {
 	for _, g := range groups() {
 		isTranslated(g.title)
 		isTranslated(g.about)
-		for _, n := range slices.Concat(g.legend, g.findings, g.features.notes) {
+		for _, n := range slices.Concat(verdictLegend, g.legend, g.findings, g.features.notes) {
 			isTranslated(n.text)
 		}
 	}

@@ -15,13 +15,13 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// column is a library with its settings. A star marks the settings that a careful user would choose, if they differ
-// from those in the library's README.
+// column is a library with its settings. "default" means those in the library's README, and "tuned" those that a
+// careful user would choose.
 type column struct {
 	locks.Subject
 	needsServer bool     // it uses client tracking, which only a real server has
 	program     *program // nil: the library is written in Go
-	heading     string   // its name in two lines, which "|" separates
+	heading     string   // its name in several lines, which "|" separates
 }
 
 // inRealTime reports whether the race runs on a real server.
@@ -32,17 +32,17 @@ func (c column) inRealTime(race world.Scenario) bool {
 // columns returns the libraries in Go.
 func columns() []column {
 	return []column{
-		{heading: "redis-|lock", Subject: locks.Subject{Name: "redislock", New: func(c redis.UniversalClient, n string) locks.Locker { return NewRedislock(c, n) }}},
-		{heading: "redis-|lock*", Subject: locks.Subject{Name: "redislock*", New: func(c redis.UniversalClient, n string) locks.Locker { return NewCarefulRedislock(c, n) }}},
-		{heading: "red-|sync", Subject: locks.Subject{Name: "redsync", NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewRedsync(crashablePools(c), n) }}},
-		{heading: "red-|sync*", Subject: locks.Subject{Name: "redsync*", NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
-		{heading: "redsync|*3", Subject: locks.Subject{Name: "redsync*3", Nodes: 3, NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
-		{heading: "rueidis|-lock'", Subject: locks.Subject{Name: "rueidislock'", Key: rueidislockKey, New: func(c redis.UniversalClient, n string) locks.Locker {
+		{heading: "redis-|lock|default", Subject: locks.Subject{Name: "redislock default", New: func(c redis.UniversalClient, n string) locks.Locker { return NewRedislock(c, n) }}},
+		{heading: "redis-|lock|tuned", Subject: locks.Subject{Name: "redislock tuned", New: func(c redis.UniversalClient, n string) locks.Locker { return NewCarefulRedislock(c, n) }}},
+		{heading: "redsync|default", Subject: locks.Subject{Name: "redsync default", NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewRedsync(crashablePools(c), n) }}},
+		{heading: "redsync|tuned", Subject: locks.Subject{Name: "redsync tuned", NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
+		{heading: "redsync|on 3|servers", Subject: locks.Subject{Name: "redsync on 3 servers", Nodes: 3, NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
+		{heading: "rueidis-|lock|without|tracking", Subject: locks.Subject{Name: "rueidislock without tracking", Key: rueidislockKey, New: func(c redis.UniversalClient, n string) locks.Locker {
 			lock := NewRueidislock(rueidis.ClientOption{DisableCache: true}, n)
 			lock.Options.ClientBuilder = bridgeWithoutTracking(c)
 			return lock
 		}}},
-		{heading: "rueidis|-lock", Subject: locks.Subject{Name: "rueidislock", Key: rueidislockKey}, needsServer: true},
+		{heading: "rueidis-|lock|with|tracking", Subject: locks.Subject{Name: "rueidislock with tracking", Key: rueidislockKey}, needsServer: true},
 	}
 }
 
@@ -71,7 +71,7 @@ func (c column) run(t *testing.T, race world.Scenario) verdict.Report {
 		return c.program.run(t, race)
 	}
 	if c.needsServer {
-		return c.runOnServer(t, race)
+		return untilBroken(c.runs(race), func() verdict.Report { return c.runOnServer(t, race) })
 	}
 	if original := c.Subject; race.Name == "partition" {
 		c.NewOn = func(clients []redis.UniversalClient, name string) locks.Locker {
@@ -79,6 +79,28 @@ func (c column) run(t *testing.T, race world.Scenario) verdict.Report {
 		}
 	}
 	return simulations.Play(t, race, c.Subject)
+}
+
+// runs returns how often a race runs at most. In a failover, the verdict on rueidislock with client tracking depends on
+// whether its holder reconnects before the other process acquires the lock.
+func (c column) runs(race world.Scenario) int {
+	if c.needsServer && race.Name == "failover" {
+		return 50
+	}
+	return 1
+}
+
+// untilBroken repeats a run while it holds, up to a limit: a race that breaks in some run is broken.
+func untilBroken(limit int, run func() verdict.Report) verdict.Report {
+	for n := 1; ; n++ {
+		report := run()
+		if report.Verdict == verdict.Broken && limit > 1 {
+			report.Tries = n
+		}
+		if report.Verdict != verdict.Holds || n == limit {
+			return report
+		}
+	}
 }
 
 // playInTime runs a race in real time. If the machine is too slow for that, t is skipped.

@@ -3,7 +3,6 @@ package peers
 import (
 	"os/exec"
 	"slices"
-	"strings"
 	"testing"
 
 	"redislocklab/simulations"
@@ -16,7 +15,7 @@ type group struct {
 	name     string
 	title    string
 	columns  []column
-	legend   []note // the marks
+	legend   []note // the settings of the columns
 	about    string // what else the reader has to know about the table
 	findings []note
 	features features
@@ -52,25 +51,24 @@ func runGroups(t *testing.T) (outputs []output) {
 			own[race] = r[from : from+len(g.columns)]
 		}
 		from += len(g.columns)
-		o := output{group: g, verdicts: verdictTable(g.columns, own), text: g.describe(own)}
-		o.incomplete = strings.Contains(o.text, "\n"+notRun+" ")
-		outputs = append(outputs, o)
+		incomplete := len(notRunReasons(g.columns, own)) > 0
+		outputs = append(outputs, output{g, verdictTable(g.columns, own), g.describe(own), incomplete})
 	}
 	return outputs
 }
 
 func (g group) describe(results map[string][]result) string {
 	title := func(text string) string { return "\n" + translate.Text(text) + "\n\n" }
-	return verdictTable(g.columns, results).String() + "\n" + describeMarks(slices.Concat(g.legend, notRunReasons(g.columns, results))) +
-		"\n" + drawing.Fill(80, translate.Text(g.about)) + title("Not offered:") + describeLimitations(g.columns) +
+	return verdictTable(g.columns, results).String() + "\n" + describe(slices.Concat(verdictLegend, notRunReasons(g.columns, results), g.legend)) +
+		"\n" + drawing.Fill(80, translate.Text(g.about)) + title("What the libraries do not promise:") + describeLimitations(g.columns) +
 		title("Reasons, in the code of the libraries:") + describe(g.findings) +
 		title("Features:") + g.features.String()
 }
 
-// notRunReasons explains the mark "?".
+// notRunReasons says why races were not run.
 func notRunReasons(columns []column, results map[string][]result) (reasons []note) {
 	add := func(reason string) {
-		if n := (note{notRun, "not run, because " + reason}); !slices.Contains(reasons, n) {
+		if n := (note{oneLine(notRun), reason}); !slices.Contains(reasons, n) {
 			reasons = append(reasons, n)
 		}
 	}

@@ -1,9 +1,14 @@
 package peers
 
-var goLegend = []note{
-	{"*", "with the settings that a careful user would choose; redsync*3: on 3 servers"},
-	{"'", "without client tracking, so that the simulation can run it"},
-	{"-", "not offered: see below"},
+var verdictLegend = []note{
+	{"BROKEN", "the race ran and broke the lock, whether or not the library promises otherwise"},
+	{cannotRun, "the race cannot run, because it tests waiting, or a watchdog that reports a loss, and the lock has none"},
 }
 
-const aboutExplorations = `The last two rows are explorations: two processes try once, work and unlock, and one lease can end early. The promise is owner-only. "-" means that the lock was not explored: it sends several commands at once, which gives too many schedules, or it needs a real server.`
+var goLegend = []note{
+	{"default", "the settings in the README of the library"},
+	{"tuned", "the settings that a careful user would choose, also for redsync on 3 servers"},
+	{"tracking", "client tracking, which needs a real server"},
+}
+
+const aboutExplorations = `The explorer checks only the promise owner-only: two processes try once, work and unlock, and one lease can end early. Three servers give too many schedules for it, and it cannot use a real server.`

@@ -1,17 +1,16 @@
 package peers
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations/translate"
 )
 
-// limitation is a documented reason why a library does not hold in some races: it does not offer what they need.
-// The table then has "-" instead of BROKEN.
+// limitation is something that a library does not promise, according to its documentation. It explains a cell of the
+// table, and never changes one.
 type limitation struct {
-	columns, races string // separated by spaces
+	locks, races   string // separated by ", "; a lock is the name of a column, or of a library for all of its columns
 	reason, source string // source is the URL at which the library says so
 }
 
@@ -25,44 +24,50 @@ const (
 )
 
 var limitations = []limitation{
-	{"redislock", "handoff wait-budget holder-crash",
+	{"redislock default", "handoff, wait-budget, holder-crash",
 		"Without a RetryStrategy, it tries only once", redislockSource + "redislock.go#L212-L215"},
-	{"redsync", "holder-crash",
-		"It tries 32 times, unless WithTries sets another number", redsyncSource + "redsync.go#L74-L77"},
-	{"redislock redislock*", "overrun partition dead-connection",
-		"The lock ends with its TTL; the caller has to refresh it", redislockSource + "README.md#examples"},
-	{"redsync", "overrun partition dead-connection",
-		"The mutex ends with its expiry; the caller has to check Until", redsyncSource + "mutex.go#L49-L52"},
-	{"redsync* redsync*3", "dead-connection",
-		"It does not renew the lease; the caller has to extend it", redsyncSource + "mutex.go#L152-L155"},
-	{"redislock redislock* redsync redsync* redsync*3 rueidislock' rueidislock", "stop-the-world",
-		"It has no fencing token. This page explains what one is for", distlock},
-	{"redislock redislock* redsync redsync* rueidislock' rueidislock", "failover",
-		"Its README links to this page, which begins with this race", distlock},
-	{"RLock RFencedLock", "overrun partition dead-connection",
-		"The lock ends with its lease. Without a lease, a watchdog renews it", redissonDocs},
-	{"RLock+ RFencedLock+", "dead-connection",
-		"This race is for locks that report their loss", redissonDocs},
-	{"RLock RLock+", "stop-the-world",
-		"It has no fencing token. RFencedLock has one", redissonDocs},
-	{"RLock RLock+ RFencedLock RFencedLock+", "failover",
+	{"redsync default", "holder-crash",
+		"It tries 32 times, unless you set WithTries", redsyncSource + "redsync.go#L74-L77"},
+	{"redislock", "overrun, partition",
+		"The caller has to extend the lease", redislockSource + "README.md#examples"},
+	{"redsync default", "overrun, partition",
+		"The caller has to check Until", redsyncSource + "mutex.go#L49-L52"},
+	{"redsync", "dead-connection",
+		"The caller has to extend the lease", redsyncSource + "mutex.go#L152-L155"},
+	{"redislock, redsync, rueidislock", "stop-the-world",
+		"There is no fencing token", distlock},
+	{"redislock, redsync default, redsync tuned, rueidislock", "failover",
+		"One server can lose the lock", distlock},
+	{"RLock with lease, RFencedLock with lease", "overrun, partition",
+		"An explicit lease is not renewed", redissonDocs},
+	{"RLock", "stop-the-world",
+		"Only RFencedLock has a fencing token", redissonDocs},
+	{"RLock, RFencedLock", "failover",
 		"With the settings for one server, Redisson waits for no replica", redissonDocs},
-	{"redis-py", "overrun partition dead-connection",
-		"The lock ends with its timeout; the caller has to extend it", redisPyDocs},
-	{"redlock", "overrun partition dead-connection",
-		"The lock ends with its TTL; the caller has to extend it", redlockSource + "README.md"},
-	{"redis-py redlock", "stop-the-world",
-		"It has no fencing token. This page explains what one is for", distlock},
-	{"redis-py", "failover",
-		"It uses one server. This page begins with this race", distlock},
-	{"redlock", "failover",
-		"With one server, this can happen; redlock can use several", redlockSource + "README.md"},
+	{"redis-py", "overrun, partition",
+		"The caller has to extend the lease", redisPyDocs},
+	{"redlock", "overrun, partition",
+		"The caller has to extend the lease", redlockSource + "README.md"},
+	{"redis-py, redlock", "stop-the-world",
+		"There is no fencing token", distlock},
+	{"redis-py, redlock", "failover",
+		"One server can lose the lock", distlock},
 }
+
+// covers reports whether the limitation is about a column.
+func (l limitation) covers(column string) bool {
+	library, _, _ := strings.Cut(column, " ")
+	locks := strings.Split(l.locks, ", ")
+	return slices.Contains(locks, column) || slices.Contains(locks, library)
+}
+
+// subject returns the locks and the races, in the language of the output.
+func (l limitation) subject() string { return subject(l.locks + " (" + l.races + ")") }
 
 // limitationOf returns the limitation of a column in a race; nil: there is none.
 func limitationOf(column, race string) *limitation {
 	for i, l := range limitations {
-		if slices.Contains(strings.Fields(l.columns), column) && slices.Contains(strings.Fields(l.races), race) {
+		if l.covers(column) && slices.Contains(strings.Split(l.races, ", "), race) {
 			return &limitations[i]
 		}
 	}
@@ -72,7 +77,7 @@ func limitationOf(column, race string) *limitation {
 // limitationsOf returns the limitations of some columns.
 func limitationsOf(columns []column) (all []limitation) {
 	for _, l := range limitations {
-		if slices.ContainsFunc(columns, func(c column) bool { return slices.Contains(strings.Fields(l.columns), c.Name) }) {
+		if slices.ContainsFunc(namesOf(columns), l.covers) {
 			all = append(all, l)
 		}
 	}
@@ -82,7 +87,7 @@ func limitationsOf(columns []column) (all []limitation) {
 // describeLimitations returns the limitations of some columns as text.
 func describeLimitations(columns []column) (text string) {
 	for _, l := range limitationsOf(columns) {
-		text += fmt.Sprintf("%s\n  %s:\n  %s\n  %s\n", l.races, l.columns, translate.Text(l.reason)+translate.Text("."), l.source)
+		text += fill("  ", l.subject()+translate.Text(": ")+translate.Text(l.reason)+translate.Text(".")) + "  " + l.source + "\n"
 	}
 	return text
 }

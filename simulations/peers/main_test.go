@@ -70,8 +70,8 @@ func TestShow(t *testing.T) {
 			}
 			broken = true
 			text := fmt.Sprintf("%s on %s: BROKEN\n", r.race, r.column)
-			if r.limitation != nil {
-				text += fmt.Sprintf("The library does not offer what this race needs. %s.\n", r.limitation.reason)
+			if l := limitationOf(r.column, r.race); l != nil {
+				text += fmt.Sprintf("The library does not promise this. %s.\n", l.reason)
 			}
 			fmt.Fprint(screen, translate.Lines(fmt.Sprintf("%s\n%s\n", text, r.report)))
 		}

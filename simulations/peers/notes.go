@@ -13,17 +13,22 @@ type note struct{ about, text string }
 // describe returns paragraphs that fit into a terminal.
 func describe(notes []note) (text string) {
 	for _, n := range notes {
-		text += fill("  ", translate.Text(n.about)+translate.Text(": ")+translate.Text(n.text))
+		text += fill("  ", subject(n.about)+translate.Text(": ")+translate.Text(n.text))
 	}
 	return text
 }
 
-// describeMarks returns a list of marks and their meanings.
-func describeMarks(notes []note) (text string) {
-	for _, n := range notes {
-		text += drawing.Pad(3, n.about) + fill("   ", translate.Text(n.text))
+// subject translates what a note is about. In "redislock tuned, redsync (resent)", it translates each lock.
+func subject(about string) string {
+	locks, races, hasRaces := strings.Cut(about, " (")
+	if !hasRaces || !translate.Chinese() {
+		return translate.Text(about)
 	}
-	return text
+	names := strings.Split(locks, ", ")
+	for i, name := range names {
+		names[i] = translate.Text(name)
+	}
+	return strings.Join(names, "、") + "（" + strings.NewReplacer(", ", "、", ")", "）").Replace(races)
 }
 
 // fill breaks a paragraph into lines, and indents all but the first one.

@@ -55,8 +55,8 @@ func TestPage(t *testing.T) {
 	}
 	for _, g := range groups() {
 		english, chinese := readBlock(t, page+".md", g.name), readBlock(t, page+".zh-CN.md", g.name)
-		for _, word := range []string{"race", exploration, "schedules"} {
-			english = strings.Replace(english, "| "+word+" |", "| "+translate.InChinese(word)+" |", 1)
+		for _, cell := range append(namesOf(g.columns), "race", exploration, "schedules", notExplored) {
+			english = strings.ReplaceAll(english, " "+oneLine(cell)+" |", " "+oneLine(translate.InChinese(cell))+" |")
 		}
 		require.Equal(t, english, chinese, "the verdicts are the same in both languages")
 	}
@@ -66,4 +66,10 @@ func TestTable(t *testing.T) {
 	table := Table{Names: []string{"lock", "ms"}, Headings: []string{"ms"}, Rows: [][]string{{"stage1", "9"}, {}, {"stage2", "10"}}, Figures: true}
 	require.Equal(t, "        ms\nstage1   9\n\nstage2  10\n", table.String())
 	require.Equal(t, "| lock | ms |\n|---|--:|\n| stage1 | 9 |\n| stage2 | 10 |\n", table.Markdown())
+}
+
+func TestTableWithCellsOfSeveralLines(t *testing.T) {
+	table := Table{Names: []string{"race", "a b c", "d"}, Headings: []string{"a|b|c", "d"}, Rows: [][]string{{"x", "not|run", "holds"}}}
+	require.Equal(t, "  a   d\n  b\n  c\nx not holds\n  run\n", table.String())
+	require.Equal(t, "| race | a b c | d |\n|---|---|---|\n| x | not run | holds |\n", table.Markdown())
 }

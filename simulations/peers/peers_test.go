@@ -24,7 +24,7 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The page about other libraries has the current verdicts, and every limitation is necessary.
+// The page about other libraries has the current verdicts.
 func TestVerdicts(t *testing.T) {
 	groups := groups()
 	results := runAll(t, slices.Concat(groups[0].columns, groups[1].columns), halfOfRedisson)
@@ -40,12 +40,12 @@ func TestVerdicts(t *testing.T) {
 				if race, err := simulations.FindScenario(row, simulations.Scenarios()); err == nil && documented[row][i] != r.cell() && c.inRealTime(race) {
 					r.report = c.run(t, race) // the machine is less busy now
 				}
-				require.Equal(t, documented[row][i], r.cell(), "%s on %s\n%s", row, r.column, r.report)
+				if race, err := simulations.FindScenario(row, simulations.Scenarios()); err == nil && c.runs(race) > 1 && r.report.Verdict == verdict.Holds {
+					continue // runs that hold do not disprove one that broke
+				}
+				require.Equal(t, documented[oneLine(row)][i], r.cell(), "%s on %s\n%s", row, r.column, r.report)
 				if row == exploration {
 					require.Equal(t, documented["schedules"][i], fmt.Sprint(r.report.Schedules), c.Name)
-				}
-				if r.limitation != nil && !(c.needsServer && row == "failover") { // there, both verdicts occur
-					require.NotEqual(t, verdict.Holds, r.report.Verdict, "%s on %s holds, so it needs no limitation", row, r.column)
 				}
 			}
 		}
@@ -78,7 +78,7 @@ func TestFeatures(t *testing.T) {
 			cell := func(race string) verdict.Verdict { return simulations.Expected(race, lock.Name) }
 			require.Equal(t, shown(cell), documented[i] == "yes", "%s: %s", lock.Name, feature)
 		}
-		for i, name := range []string{"redislock*", "redsync*3", "rueidislock'"} {
+		for i, name := range []string{"redislock tuned", "redsync on 3 servers", "rueidislock without tracking"} {
 			cell := func(race string) verdict.Verdict {
 				scenario, err := simulations.FindScenario(race, simulations.Scenarios())
 				require.NoError(t, err)
@@ -96,7 +96,6 @@ func TestFeatures(t *testing.T) {
 		}
 	}
 	for _, f := range []features{goFeatures, programFeatures} {
-		require.Len(t, f.names, len(f.headings))
 		for _, row := range f.rows {
 			require.Len(t, strings.Fields(row.locks), len(f.headings), row.name)
 		}
@@ -111,7 +110,7 @@ func find(t *testing.T, name string) column {
 
 func TestCancelAndDoubleRelease(t *testing.T) {
 	doubleRelease, cancels := goFeatures.of("double release"), goFeatures.of("cancel")
-	for i, subject := range append(beyond.Columns(), find(t, "redislock*").Subject, find(t, "redsync*").Subject, find(t, "rueidislock'").Subject) {
+	for i, subject := range append(beyond.Columns(), find(t, "redislock tuned").Subject, find(t, "redsync tuned").Subject, find(t, "rueidislock without tracking").Subject) {
 		if subject.Nodes > 1 { // quorum has its own test
 			continue
 		}
@@ -174,12 +173,10 @@ func TestOutputFitsIntoATerminal(t *testing.T) {
 	for _, language := range []string{"", "zh"} {
 		translate.Use(language)
 		for _, g := range groups() {
-			none := map[string][]result{exploration: make([]result, len(g.columns))}
-			for _, race := range simulations.Scenarios() {
-				none[race.Name] = make([]result, len(g.columns))
-			}
-			for line := range strings.Lines(g.describe(none)) {
-				require.True(t, drawing.Width(strings.TrimSuffix(line, "\n")) <= 80 || strings.Contains(line, "https://"), line)
+			for _, v := range []verdict.Verdict{"", verdict.Holds, verdict.Broken} {
+				for line := range strings.Lines(g.describe(sameResults(g.columns, v))) {
+					require.True(t, drawing.Width(strings.TrimSuffix(line, "\n")) <= 80 || strings.Contains(line, "https://"), line)
+				}
 			}
 		}
 	}

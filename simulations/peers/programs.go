@@ -42,11 +42,11 @@ func programColumns() []column {
 	pythonPath := "PYTHONPATH=../../.build/python "
 	nodePath := "NODE_PATH=../../.build/node-" + redlockVersion + "/node_modules "
 	return []column{
-		named("RLock", "RLock", redisson("RedissonLock", false)),
-		named("RLock+", "RLock|+", redisson("RedissonWatchdogLock", true)),
-		named("RFencedLock", "RFenced|Lock", redisson("RedissonFencedLock", false)),
-		named("RFencedLock+", "RFenced|Lock+", redisson("RedissonFencedWatchdogLock", true)),
-		named("redis-py", "redis-|py", &program{language: python, command: pythonPath + "python3 adapters/redis-py/adapter.py"}),
+		named("RLock with lease", "RLock|with|lease", redisson("RedissonLock", false)),
+		named("RLock with watchdog", "RLock|with|watchdog", redisson("RedissonWatchdogLock", true)),
+		named("RFencedLock with lease", "RFenced-|Lock with|lease", redisson("RedissonFencedLock", false)),
+		named("RFencedLock with watchdog", "RFenced-|Lock with|watchdog", redisson("RedissonFencedWatchdogLock", true)),
+		named("redis-py", "redis-py", &program{language: python, command: pythonPath + "python3 adapters/redis-py/adapter.py"}),
 		named("redlock", "redlock", &program{language: node, command: nodePath + "node adapters/redlock/adapter.cjs"}),
 	}
 }

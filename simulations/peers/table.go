@@ -8,41 +8,58 @@ import (
 )
 
 // Table is a table for a terminal, as String returns it, and for a document. Both have the language of the output.
+// In a heading or a cell, "|" begins a new line in a terminal, and is a space in a document.
 type Table struct {
 	Names    []string   // of all columns, for a document
-	Headings []string   // of all columns but the first one, for a terminal: up to two lines, which "|" separates
+	Headings []string   // of all columns but the first one, for a terminal
 	Rows     [][]string // the first cell is the name of the row; a row without cells separates groups in a terminal
 	Figures  bool       // aligns the columns on the right
 }
 
 func (t Table) String() (text string) {
-	upper, lower := []string{""}, []string{""}
-	for _, heading := range t.Headings {
-		first, second, _ := strings.Cut(heading, "|")
-		upper, lower = append(upper, first), append(lower, second)
+	lines := linesOf(append([]string{""}, t.Headings...))
+	widths := make([]int, len(t.Headings)+1)
+	for _, row := range t.Rows {
+		lines = append(lines, linesOf(row)...)
 	}
-	lines := append([][]string{upper, lower}, t.Rows...)
-	widths := make([]int, len(upper))
 	for _, line := range lines {
 		for i, cell := range line {
-			widths[i] = max(widths[i], drawing.Width(translate.Text(cell)))
+			widths[i] = max(widths[i], drawing.Width(cell))
 		}
 	}
 	for n, line := range lines {
 		row := ""
 		for i, cell := range line {
-			cell = translate.Text(cell)
 			if t.Figures && i > 0 {
 				row += strings.Repeat(" ", widths[i]-drawing.Width(cell)+1) + cell + " "
 			} else {
 				row += drawing.Pad(widths[i]+1, cell)
 			}
 		}
-		if row = strings.TrimRight(row, " "); row != "" || n >= 2 { // headings may have only one line
+		row = strings.TrimRight(row, " ")
+		if row != "" || n > 0 { // a table may have no headings
 			text += row + "\n"
 		}
 	}
 	return text
+}
+
+// linesOf returns the lines of a row in a terminal. A cell is translated as a whole, or else line by line.
+func linesOf(row []string) [][]string {
+	lines := [][]string{make([]string, len(row))}
+	for i, cell := range row {
+		translated := translate.Text(cell)
+		for n, part := range strings.Split(translated, "|") {
+			if n == len(lines) {
+				lines = append(lines, make([]string, len(row)))
+			}
+			if translated == cell {
+				part = translate.Text(part)
+			}
+			lines[n][i] = part
+		}
+	}
+	return lines
 }
 
 // Markdown returns the table for a document.
@@ -63,7 +80,9 @@ func (t Table) Markdown() string {
 func markdownRow(cells []string) string {
 	row := "|"
 	for _, cell := range cells {
-		row += " " + translate.Text(cell) + " |"
+		row += " " + oneLine(translate.Text(cell)) + " |"
 	}
 	return row + "\n"
 }
+
+func oneLine(cell string) string { return strings.ReplaceAll(cell, "|", " ") }

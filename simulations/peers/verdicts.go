@@ -20,26 +20,28 @@ import (
 type result struct {
 	column, race string // "" if it was not run
 	report       verdict.Report
-	limitation   *limitation
 }
 
-// cell returns the text of the result in the table.
+// cell returns the text of the result in the table. It depends only on the run, and not on what the library promises.
 func (r result) cell() string {
 	if r.race == "" {
 		return notRun
 	}
-	if r.limitation != nil || r.report.Verdict == verdict.NotOffered {
-		return notOffered
+	if r.report.Verdict == verdict.NotOffered {
+		return cannotRun
 	}
 	return string(r.report.Verdict)
 }
 
+// These are the cells without a verdict. In a terminal, "|" begins a new line.
 const (
-	notOffered = "-"
-	notRun     = "?"
-
-	exploration = "interleavings" // the name of the row
+	cannotRun   = "-"
+	notRun      = "not|run"
+	notExplored = "not|explored"
 )
+
+// exploration is the name of the explorer's row.
+const exploration = "explorer:|owner-only"
 
 // selection says which races, and explorations, run on which columns.
 type selection func(c column, race string) bool
@@ -57,7 +59,7 @@ func runAll(t *testing.T, columns []column, selected selection) (results map[str
 	save := func(i int, race string, report verdict.Report) {
 		mu.Lock()
 		defer mu.Unlock()
-		results[race][i] = result{columns[i].Name, race, report, limitationOf(columns[i].Name, race)}
+		results[race][i] = result{columns[i].Name, race, report}
 	}
 	for _, realTime := range []bool{false, true} {
 		t.Run(fmt.Sprint("real time ", realTime), func(phase *testing.T) {
@@ -135,13 +137,11 @@ func verdictTable(columns []column, results map[string][]result) Table {
 	}
 	verdicts, schedules := []string{exploration}, []string{"schedules"}
 	for i, r := range results[exploration] {
-		verdict, count := r.cell(), r.cell()
-		if r.race != "" {
-			count = fmt.Sprint(r.report.Schedules)
-		} else if !columns[i].explored() {
-			verdict, count = notOffered, notOffered
+		cell := r.cell()
+		if !columns[i].explored() {
+			cell = notExplored
 		}
-		verdicts, schedules = append(verdicts, verdict), append(schedules, count)
+		verdicts, schedules = append(verdicts, cell), append(schedules, fmt.Sprint(r.report.Schedules))
 	}
 	table.Rows = append(table.Rows, verdicts, schedules)
 	return table
