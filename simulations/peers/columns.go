@@ -68,7 +68,7 @@ func rueidislockKey(name string) string { return "rueidislock:0:{" + name + "}" 
 func (c column) run(t *testing.T, race world.Scenario) verdict.Report {
 	t.Helper()
 	if c.program != nil {
-		return c.program.run(t, race)
+		return untilBroken(c.runs(race), func() verdict.Report { return c.program.run(t, race) })
 	}
 	if c.needsServer {
 		return untilBroken(c.runs(race), func() verdict.Report { return c.runOnServer(t, race) })
@@ -81,11 +81,13 @@ func (c column) run(t *testing.T, race world.Scenario) verdict.Report {
 	return simulations.Play(t, race, c.Subject)
 }
 
-// runs returns how often a race runs at most. In a failover, the verdict on rueidislock with client tracking depends on
-// whether its holder reconnects before the other process acquires the lock.
+// runs returns how often a race runs at most. That is more than once if its verdict depends on timing.
 func (c column) runs(race world.Scenario) int {
-	if c.needsServer && race.Name == "failover" {
+	switch {
+	case c.needsServer && race.Name == "failover": // the holder may reconnect before the other process acquires the lock
 		return 50
+	case c.program != nil && race.Name == "wait-budget": // on a busy machine, the last attempt may miss the release
+		return 5
 	}
 	return 1
 }

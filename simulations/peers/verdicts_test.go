@@ -120,7 +120,6 @@ func TestCommandsOfRedisson(t *testing.T) {
 	var commands []string
 	for _, event := range report.Trace {
 		if event.Kind == trace.Carried {
-			t.Logf("%+v", event.Command)
 			commands = append(commands, event.Command.Name)
 		}
 	}
