@@ -15,11 +15,11 @@ import (
 const disagrees = " †"
 
 // Redisson is not part of this module. Its verdicts are those that make peers has saved in this column, and the tests of
-// that module check its round trips.
+// that module count its commands.
 const (
-	redissonPage       = "simulations/docs/other-libraries.md"
-	redissonColumn     = "RLock+"
-	redissonRoundTrips = "2"
+	redissonPage     = "simulations/docs/other-libraries.md"
+	redissonColumn   = "RLock with watchdog"
+	redissonCommands = "3"
 )
 
 // article2Comparison is the table at the end of article 2, with the results of runs where a row can be measured.
@@ -53,7 +53,7 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 		measured("Atomicity: `crash-before-expire` (stage 1)", atomicAcquisition.races...),
 		measured("Renewal: `overrun` (stage 5)", renewal.races...),
 		release,
-		{g.word("Performance: round trips"), fmt.Sprint(g.roundTrips(setnx)), redissonRoundTrips, fmt.Sprint(g.roundTrips(lua))},
+		{g.word("Performance: commands to acquire and release"), fmt.Sprint(g.roundTrips(setnx)), redissonCommands, fmt.Sprint(g.roundTrips(lua))},
 		g.words([]string{"Dependencies (not measured)", "a Redis client", "Redisson, in Java", "a Redis client"}),
 		{
 			g.word("Suitable for (our conclusion)"), g.word("lessons only") + disagrees,

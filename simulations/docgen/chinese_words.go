@@ -69,7 +69,7 @@ var chineseWords = map[string]string{
 	"Renewal: `overrun` (stage 5)":               "锁续期：`overrun`（第 5 阶段）",
 	"Release guarantee: `misdelete`, `gc-pause` (stages 2 and 3)":  "锁释放保障：`misdelete`、`gc-pause`（第 2、3 阶段）",
 	"%s with a unique token; %s with the constant one of its demo": "传入唯一标识时 %s；像示例那样传入常量时 %s",
-	"Performance: round trips":                                     "性能：网络往返次数",
+	"Performance: commands to acquire and release":                 "性能：加锁加解锁的命令数",
 	"Dependencies (not measured)":                                  "依赖（未实测）",
 	"a Redis client":                                               "Redis 客户端",
 	"Redisson, in Java":                                            "Redisson（Java）",

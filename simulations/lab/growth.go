@@ -21,7 +21,7 @@ func (l *Lab) growth([]string) error {
 			fmt.Fprintf(l.Out, "| %s | %d |", commands.Stage(subject.Name), actors)
 			tooMany := false
 			for faults := range 3 {
-				cell := "–"
+				cell := "too many"
 				if !tooMany {
 					bounds := explorer.Bounds{Actors: actors, Faults: faults}
 					report := explorer.ExploreWhile(l.T, subject, bounds, func(soFar verdict.Report) bool { return soFar.States < maxStates })

@@ -26,7 +26,7 @@ func TestGrowthTablesAreUpToDate(t *testing.T) {
 	const quick = 1000 // states
 	rows, repeated := growthRows(t, "explorer.md"), 0
 	require.Len(t, rows, 9)
-	require.Equal(t, rows, growthRows(t, "explorer.zh-CN.md"))
+	require.Equal(t, rows, growthRows(t, "explorer.zh-CN.md"), "the Chinese page has other numbers")
 	for _, row := range rows {
 		stage, _ := strconv.Atoi(row[1])
 		actors, _ := strconv.Atoi(row[2])
@@ -47,5 +47,5 @@ func TestGrowthTablesAreUpToDate(t *testing.T) {
 func growthRows(t *testing.T, page string) [][]string {
 	text, err := os.ReadFile("../docs/" + page)
 	require.NoError(t, err)
-	return growthRow.FindAllStringSubmatch(string(text), -1)
+	return growthRow.FindAllStringSubmatch(strings.ReplaceAll(string(text), "过多", "too many"), -1)
 }
