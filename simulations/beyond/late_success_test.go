@@ -2,6 +2,7 @@ package beyond_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"sync/atomic"
@@ -14,9 +15,12 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/locks"
+	blocking "redislocklab/stage4_blocking"
+	renewal "redislocklab/stage5_renewal"
 )
 
 // No call of stage 4, stage 5 or fenced reports success after its lease has ended, or waits for a connection that hangs.
@@ -48,7 +52,8 @@ func TestNoSuccessAfterASlowReply(t *testing.T) {
 				}
 				return err
 			}))
-			require.ErrorContains(t, acquire(t.Context()), "lock: lost") // each package has its own ErrLost
+			err := acquire(t.Context())
+			require.True(t, errors.Is(err, blocking.ErrLost) || errors.Is(err, renewal.ErrLost) || errors.Is(err, fenced.ErrLost), err)
 			slow.Store(false)
 			time.Sleep(2 * delay)
 			require.True(t, contract.Takes(t, p, time.Second), "the lock can be used again")

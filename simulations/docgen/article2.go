@@ -1,7 +1,9 @@
 package docgen
 
 import (
+	"errors"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -39,13 +41,13 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 	}
 
 	release := measured("Release guarantee: `misdelete`, `gc-pause` (stages 2 and 3)", safeRelease.races...)
-	release[1] += disagrees
-	uniqueToken := symbol(g.articleLock("try"), safeRelease.races) // it has the same script
+	uniqueToken := symbol(g.articleLock("try"), safeRelease.races) // the same script; the tests of articles run lua-acquire itself
 	release[3] = fmt.Sprintf(g.word("%s with a unique token; %s with the constant one of its demo"), uniqueToken, release[3])
 
-	errorHandling := measured("Error handling: `lost-reply` (stage 4)", "lost-reply")
-	errorHandling[1] += disagrees
-	errorHandling[2] += disagrees
+	if release[1] != broken {
+		return "", errors.New("the runs no longer contradict article 2: correct the README")
+	}
+	release[1] += disagrees
 
 	return markdownTable([][]string{
 		g.words([]string{"", "SETNX with EXPIRE", "Redisson", "Lua"}),
@@ -59,7 +61,7 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 			g.word("Suitable for (our conclusion)"), g.word("lessons only") + disagrees,
 			g.word("long work, with waiting (stage 5)"), g.word("short work, without waiting (stage 3)"),
 		},
-		errorHandling,
+		measured("Error handling: `lost-reply` (stage 4)", "lost-reply"),
 	}), nil
 }
 
@@ -89,7 +91,7 @@ func (g *Generator) savedVerdicts(page, mark, column string) (map[string]string,
 		}
 	}
 	for _, race := range simulations.Scenarios() {
-		if verdicts[race.Name] == "" {
+		if !slices.Contains(slices.Collect(maps.Values(symbols)), verdicts[race.Name]) {
 			return nil, fmt.Errorf("%s has no verdict of %s in the column %s", page, race.Name, column)
 		}
 	}

@@ -73,15 +73,20 @@ func (g *Generator) stageComparison([]string) (string, error) {
 	return markdownTable(rows), nil
 }
 
-// worstVerdict returns Holds, or the verdict of the first race in which the lock does not hold.
+// worstVerdict returns Holds, or the verdict of the first race in which the lock does not hold. A race that is not judged
+// fails the test.
 func (g *Generator) worstVerdict(lock locks.Subject, races []string) verdict.Verdict {
 	for _, race := range races {
 		scenario, err := simulations.FindScenario(race, simulations.Scenarios())
 		if err != nil {
 			g.T.Fatal(err)
 		}
-		if v := simulations.Play(g.T, scenario, lock).Verdict; v != verdict.Holds {
-			return v
+		report := simulations.Play(g.T, scenario, lock)
+		if symbols[report.Verdict] == "" {
+			g.T.Fatal(report)
+		}
+		if report.Verdict != verdict.Holds {
+			return report.Verdict
 		}
 	}
 	return verdict.Holds
@@ -91,6 +96,7 @@ func (g *Generator) worstVerdict(lock locks.Subject, races []string) verdict.Ver
 func (g *Generator) roundTrips(lock locks.Subject) (commands int) {
 	once := world.Scenario{About: judge.OwnerOnly, Story: func(w *world.World) {
 		w.A.TryLock(world.TTL)
+		w.MustOwn(w.A)
 		w.A.Unlock()
 	}}
 	for _, event := range simulations.Play(g.T, once, lock).Trace {

@@ -60,7 +60,7 @@ var _ = translate.Add(translate.Table{
 	"with watchdog": "看门狗",
 
 	"the race ran and broke the lock, whether or not the library promises otherwise":                          "场景运行了，锁违反了保证，不论这个库是否声称能做到",
-	"the race cannot run, because it tests waiting, or a watchdog that reports a loss, and the lock has none": "场景无法运行：它检验的是阻塞等待，或者能通知锁丢失的看门狗，而这把锁没有",
+	"the race cannot run, because it needs a lock that waits, or one with a context that reports a loss": "场景无法运行：它需要锁能阻塞等待，或者能通过 context 通知锁丢失",
 	"the settings in the README of the library":                                                               "与库的 README 相同的设置",
 	"the settings that a careful user would choose, also for redsync on 3 servers":                            "谨慎的设置，3 台 Redis 的 redsync 也采用它",
 	"client tracking, which needs a real server":                                                              "即 client tracking，需要真实的 Redis",

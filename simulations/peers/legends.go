@@ -2,7 +2,7 @@ package peers
 
 var verdictLegend = []note{
 	{"BROKEN", "the race ran and broke the lock, whether or not the library promises otherwise"},
-	{cannotRun, "the race cannot run, because it tests waiting, or a watchdog that reports a loss, and the lock has none"},
+	{cannotRun, "the race cannot run, because it needs a lock that waits, or one with a context that reports a loss"},
 }
 
 var goLegend = []note{

@@ -37,11 +37,11 @@ func TestVerdicts(t *testing.T) {
 				if r.race == "" {
 					continue // not run, because something is not installed
 				}
-				if race, err := simulations.FindScenario(row, simulations.Scenarios()); err == nil && documented[row][i] != r.cell() && c.inRealTime(race) {
-					r.report = c.run(t, race) // the machine is less busy now
-				}
 				if c.needsServer && row == "failover" && r.report.Verdict == verdict.Holds {
 					continue // runs that hold do not disprove one that broke
+				}
+				if race, err := simulations.FindScenario(row, simulations.Scenarios()); err == nil && documented[row][i] != r.cell() && c.inRealTime(race) {
+					r.report = c.run(t, race) // the machine is less busy now
 				}
 				require.Equal(t, documented[oneLine(row)][i], r.cell(), "%s on %s\n%s", row, r.column, r.report)
 				if row == exploration {
@@ -54,9 +54,13 @@ func TestVerdicts(t *testing.T) {
 }
 
 // halfOfRedisson selects each race for only one of RLock and RFencedLock, which share most of their code, and take long.
+// The README quotes RLock with its watchdog, so that one gets the races of its table.
 func halfOfRedisson(c column, race string) bool {
 	if c.program == nil || c.program.language != java {
 		return true
+	}
+	if slices.Contains([]string{"crash-before-expire", "misdelete", "gc-pause", "overrun", "lost-reply"}, race) {
+		return !strings.HasPrefix(c.Name, "RFencedLock")
 	}
 	number := slices.IndexFunc(simulations.Scenarios(), func(s world.Scenario) bool { return s.Name == race })
 	return strings.HasPrefix(c.Name, "RFencedLock") == (number%2 == 0)

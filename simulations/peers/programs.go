@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/internal/maven"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
@@ -94,7 +95,7 @@ func (p *program) run(t *testing.T, race world.Scenario) verdict.Report {
 	for attempt := 1; ; attempt++ {
 		report := playInTime(t, race, subject, lease, server)
 		// A free lock must reach a waiter within half a second. On a busy machine, the program may be slower than that.
-		tooLate := report.Verdict == verdict.Broken && (race.Name == "handoff" || race.Name == "holder-crash")
+		tooLate := report.Violation.Invariant == judge.BoundedWait && (race.Name == "handoff" || race.Name == "holder-crash")
 		if !tooLate || attempt == 3 {
 			return shorten(report)
 		}

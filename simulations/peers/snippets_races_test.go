@@ -42,7 +42,7 @@ func requireSnippetVerdict(t *testing.T, race world.Scenario, subject locks.Subj
 	}
 	report := simulations.Play(t, race, subject)
 	t.Logf("%s\n%s", report.Verdict, report)
-	require.Equal(t, want, report.Verdict)
+	report.Require(t, want, race.About)
 }
 
 func TestSnippetsInTheRaces(t *testing.T) {
@@ -133,8 +133,11 @@ func TestSnippetsReturnErrors(t *testing.T) {
 
 				ctx, cancel := context.WithCancel(t.Context())
 				failure := errors.New("the work has failed")
-				require.ErrorIs(t, run(ctx, ttl, wait, func(context.Context) error {
+				require.ErrorIs(t, run(ctx, ttl, wait, func(held context.Context) error {
 					cancel()
+					time.Sleep(time.Second)
+					require.Error(t, held.Err(), "the work is told to stop")
+					require.EqualValues(t, 1, client.Exists(t.Context(), key).Val(), "the lock is held until the work has stopped")
 					return failure
 				}), failure)
 				require.Zero(t, client.Exists(t.Context(), key).Val(), "a cancelled caller releases the lock")

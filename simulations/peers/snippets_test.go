@@ -74,19 +74,28 @@ func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 
 func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	key string, wait time.Duration, work func(context.Context) error) error {
-	// A deadline would also end the lock, so a timer limits the wait.
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	timer := time.AfterFunc(wait, cancel)
-	held, release, err := locker.WithContext(ctx, key)
-	inTime := timer.Stop()
+	// The lock ends with the context that acquires it. So ctx and the time
+	// limit may end that context only during the wait.
+	lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
+	defer end()
+	waiting, stop := context.WithTimeout(ctx, wait)
+	defer stop()
+	detach := context.AfterFunc(waiting, end)
+	held, release, err := locker.WithContext(lifetime, key)
+	if err == nil {
+		defer release()
+	}
+	if !detach() {
+		return waiting.Err()
+	}
 	if err != nil {
 		return err
 	}
-	defer release()
-	if !inTime {
-		return context.Canceled
-	}
-	err = work(held)
+
+	working, cancel := context.WithCancel(held)
+	defer cancel()
+	forget := context.AfterFunc(ctx, cancel)
+	defer forget()
+	err = work(working)
 	return errors.Join(err, held.Err()) // release reports no loss
 }

@@ -108,8 +108,8 @@ func TestARaceThatBreaksInSomeRunIsBroken(t *testing.T) {
 // Redisson acquires a free lock with one script. It releases it with another, and then deletes a key in which that script
 // has saved its result.
 func TestCommandsOfRedisson(t *testing.T) {
-	c := programColumns()[1]
-	require.Equal(t, "RLock with watchdog", c.Name)
+	c := programColumns()[0] // it has the simulated clock, so no renewal can come in between
+	require.Equal(t, "RLock with lease", c.Name)
 	c.program.start(t, t)
 	report := c.run(t, world.Scenario{Name: "free-lock", About: judge.Exclusion, Story: func(w *world.World) {
 		w.A.TryLock(10 * time.Second)
@@ -123,5 +123,5 @@ func TestCommandsOfRedisson(t *testing.T) {
 			commands = append(commands, event.Command.Name)
 		}
 	}
-	require.Equal(t, []string{"eval", "eval", "del"}, commands)
+	require.Equal(t, []string{"eval", "eval", "del"}, commands, "docgen/article2.go has their number")
 }

@@ -15,3 +15,16 @@ func TestScriptsAreThoseOfTheLocks(t *testing.T) {
 		require.Equal(t, want, sha(string(text)), "%s has changed: check its meanings, and update labScripts", script.file)
 	}
 }
+
+func TestEveryScriptOfALockHasMeanings(t *testing.T) {
+	for _, pattern := range []string{"../../../stage*/*.lua", "../../beyond/*/*.lua"} {
+		files, err := filepath.Glob(pattern)
+		require.NoError(t, err)
+		require.NotEmpty(t, files)
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			require.NoError(t, err)
+			require.Contains(t, labScripts, sha(string(text)), file)
+		}
+	}
+}
