@@ -342,13 +342,11 @@ check-code:
 	@echo 'staticcheck'; go tool -modfile=.ci/tools.mod staticcheck $(ALL_PACKAGES)
 	go mod tidy -diff
 
-APICHECK = go run ./simulations/internal/apicheck -snapshot simulations/internal/apicheck/api.txt
-
 check-api:
-	@echo 'the exported API'; $(APICHECK) . simulations/peers
+	@echo 'the exported API'; .ci/check-api
 
-update-api:
-	@$(APICHECK) -update . simulations/peers
+# Deprecated: there is nothing to update, because new names need no record.
+update-api: check-api
 
 # go vet also compiles the tests. The packages are listed for each system, because some may exist for only one.
 check-systems:

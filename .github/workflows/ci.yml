@@ -6,7 +6,11 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # make check-api needs the commit of the last release
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
       - run: .ci/run
+        env:
+          REQUIRE_HISTORY: 1
