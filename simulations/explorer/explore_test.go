@@ -3,8 +3,10 @@ package explorer
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
@@ -14,6 +16,7 @@ import (
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -44,19 +47,22 @@ func TestExploreHolds(t *testing.T) {
 	for _, test := range []struct {
 		stage     int
 		bounds    Bounds
-		schedules int
+		schedules int // only if the bounds name their faults; the documentation checks the counts that it quotes
 	}{
-		{3, Bounds{}, 44},
-		{3, Bounds{Actors: 3, Expiries: 2}, 6018},
-		{3, Bounds{Faults: 1}, 2568},
-		{3, Bounds{Faults: 1, OnlyFaults: "ckqrs"}, 992},
-		{4, Bounds{}, 168},
-		{5, Bounds{}, 1388},
+		{stage: 3},
+		{stage: 3, bounds: Bounds{Actors: 3, Expiries: 2}},
+		{stage: 3, bounds: Bounds{Faults: 1}},
+		{stage: 3, bounds: Bounds{Faults: 1, OnlyFaults: "ckqrs"}, schedules: 992},
+		{stage: 4},
+		{stage: 5},
 	} {
 		report := Explore(t, simulations.Stages()[test.stage-1], test.bounds)
 		require.Equal(t, verdict.Holds, report.Verdict, "%s\n%s", report.Schedule, report)
-		require.Equal(t, test.schedules, report.Schedules)
 		require.Empty(t, report.Schedule)
+		require.Positive(t, report.Schedules)
+		if test.bounds.OnlyFaults != "" {
+			require.Equal(t, test.schedules, report.Schedules)
+		}
 	}
 }
 
@@ -156,10 +162,24 @@ func TestReplayRenewsDuringTheWork(t *testing.T) {
 }
 
 // A waiter is paused after a reply that says how long the lease lasts. It must sleep from the time of its
-// request, not from the end of the pause, and so it tries again a millisecond after the lease.
+// request, not from the end of the pause, and so it tries again at most a millisecond after the lease.
 func TestReplayWaiterPausedBeforeAReply(t *testing.T) {
 	report := Replay(t, simulations.Stages()[4], Bounds{Faults: 1}, "ABBstBtB")
 	require.NotEqual(t, verdict.Broken, report.Verdict, "\n%s", report)
+	next := func(from int, actor string, kind trace.Kind) int {
+		i := slices.IndexFunc(report.Trace[from:], func(e trace.Event) bool { return e.Actor == actor && e.Kind == kind })
+		require.NotEqual(t, -1, i, "%s: %s\n%s", actor, kind, report)
+		return from + i
+	}
+	paused := next(0, "B", trace.Stopped)
+	resumed := next(paused, "B", trace.WentOn)
+	pause, leaseEnd := report.Trace[resumed].At-report.Trace[paused].At, report.Trace[paused].Ends
+	require.Greater(t, pause, time.Millisecond, "a shorter pause would not show from when B sleeps")
+
+	retry := report.Trace[next(resumed, "B", trace.Carried)]
+	require.GreaterOrEqual(t, retry.At, leaseEnd, "\n%s", report)
+	require.LessOrEqual(t, retry.At, leaseEnd+time.Millisecond, "\n%s", report)
+	require.Equal(t, "B", retry.Owner, "\n%s", report)
 }
 
 func TestCheckSchedule(t *testing.T) {

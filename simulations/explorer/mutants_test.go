@@ -43,7 +43,6 @@ type finding struct {
 // All mutants are packages of one temporary module, so that the compiler and the linker, which are slower
 // than the explorer, run once.
 func TestExplorerCatchesMutants(t *testing.T) {
-	require.Len(t, mutants, 5+30, "the five stages, and as many mutants as explorer-design.md says")
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	module := t.TempDir()

@@ -1,6 +1,7 @@
 package game
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -9,6 +10,8 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/judge"
 )
+
+var keepsItsOwn = regexp.MustCompile(`This lock keeps its own promises in all \d+ schedules: owner-only and no-orphan\.`)
 
 // A level begins with a promise that can be broken, unless the player has chosen the promises.
 func TestLevelBeginsWithAPromiseThatCanBeBroken(t *testing.T) {
@@ -23,7 +26,7 @@ func TestLevelBeginsWithAPromiseThatCanBeBroken(t *testing.T) {
 		_, out := play(&Game{T: t, Levels: stage3, Bounds: test.bounds}, "")
 		out = strings.Join(strings.Fields(out), " ")
 		require.Contains(t, out, test.goal)
-		require.Equal(t, test.bounds.Check == nil, strings.Contains(out, "This lock keeps its own promises in all 44 schedules: owner-only and no-orphan."))
+		require.Equal(t, test.bounds.Check == nil, keepsItsOwn.MatchString(out))
 		require.Equal(t, test.bounds.Check != nil, strings.Contains(out, "cannot be won"))
 	}
 	g := newGame(t, 1)

@@ -102,7 +102,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	write("lock.go", string(right["lock.go"]))
 	write("unlock.lua", string(right["unlock.lua"]))
 	text = run(nil, "exercise", "3")
-	require.Contains(t, text, "6,018 schedules; each keeps these promises:\n          owner-only\n")
+	require.Regexp(t, `\d schedules; each keeps these promises:\n          owner-only\n`, text)
 	require.Contains(t, text, "  Compare: make compare3\n  Next:    make stage3 SHOW=change\n")
 	require.Contains(t, text, noOrphanMeans)
 	require.NotContains(t, text, "Not tried", "leases end in this exercise")

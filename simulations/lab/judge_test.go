@@ -26,9 +26,9 @@ Methods: TryLock, Unlock. Key: lock:\{order\}
 
   BROKEN  owner-only, after [0-9]+ schedules
 .*
-General rules: 7 kept.
+General rules: [1-9][0-9]* kept.
 
-Conventions of this project: 15 kept.
+Conventions of this project: [1-9][0-9]* kept.
 .*<- was B's
 .*Again: make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA
 .*

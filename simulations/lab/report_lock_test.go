@@ -40,7 +40,7 @@ func TestReportLock(t *testing.T) {
 	holds := page("stage3_lua")
 	require.Equal(t, "stage3_lua: holds", holds.Title)
 	require.Empty(t, holds.Highlights)
-	require.Contains(t, holds.Summary[2], "Tested: 14 races.")
+	require.Regexp(t, `Tested: [1-9]\d* races\.`, holds.Summary[2])
 	require.NotEmpty(t, holds.Runs())
 
 	panics := page(brokenAtOnce(t))

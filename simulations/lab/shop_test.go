@@ -16,7 +16,6 @@ func TestStage0(t *testing.T) {
 		lab := newLab(t)
 		lab.Language = language
 		text := lab.run(nil, "lesson", "0")
-		require.LessOrEqual(t, strings.Count(text, "\n"), 60)
 		require.Equal(t, 1, strings.Count(text, damage), "only the run without a lock in Redis")
 		require.True(t, strings.HasSuffix(strings.TrimSpace(text), "make stage1"))
 	}

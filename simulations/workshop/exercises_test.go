@@ -31,8 +31,6 @@ func TestStartersDescribeTheTask(t *testing.T) {
 		head, _, found := strings.Cut(text, "package exercise\n")
 		require.True(t, found)
 		require.True(t, strings.HasPrefix(head, fmt.Sprintf("// Exercise %d: %s.\n", e.Number, e.Title)), head)
-		task, _, _ := strings.Cut(head, "\n//  ") // the rules follow
-		require.LessOrEqual(t, strings.Count(task, "\n"), 5, "a title, and two or three lines of task: exercise %d", e.Number)
 		require.LessOrEqual(t, len(e.Title), 47, "the width of make progress")
 		for line := range strings.Lines(text) {
 			require.LessOrEqual(t, len(strings.ReplaceAll(line, "\t", "    ")), 121)

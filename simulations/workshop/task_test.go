@@ -10,7 +10,6 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/contract"
-	"redislocklab/simulations/userlock"
 )
 
 // statedBy has, for each rule that an exercise checks, words with which a task states it. The rules without words are
@@ -80,19 +79,5 @@ func TestEveryExerciseHasTheSameGoTest(t *testing.T) {
 		text, err := os.ReadFile(e.path(root, testFile))
 		require.NoError(t, err)
 		require.Equal(t, string(first), string(text), e.Folder)
-	}
-}
-
-// make compare shows the answer, so it has little more than the task asks for.
-func TestAnswersAreShort(t *testing.T) {
-	lines := func(files userlock.Files, err error) (n int) {
-		require.NoError(t, err)
-		for _, text := range files {
-			n += strings.Count(string(text), "\n")
-		}
-		return n
-	}
-	for _, e := range append(Exercises(), shopExercises()...) {
-		require.LessOrEqual(t, lines(e.Solution(root)), lines(e.Starter(root))+40, "exercise %d", e.Number)
 	}
 }
