@@ -3,6 +3,7 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,10 +11,13 @@ import (
 // A process crashes during TryLock. A lock that sends two commands, one for the key and one for its
 // TTL, leaves a key that never expires if the process crashes between them: nobody can acquire the
 // lock again. One SET with NX and a TTL prevents that.
-var crashBeforeExpire = world.Scenario{
-	Name:  "crash-before-expire",
-	What:  "the process crashes between two commands of TryLock, or after the last",
-	About: judge.NoOrphan,
+var crashBeforeExpire = course.Race{
+	Name:    "crash-before-expire",
+	What:    "the process crashes between two commands of TryLock, or after the last",
+	About:   judge.NoOrphan,
+	Summary: "a crash while acquiring the lock",
+	Cost:    course.Blocked,
+	Breaks:  "setnx-expire",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.CrashSomewhere()

@@ -3,17 +3,20 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
 
 // The other end of one connection has disappeared, and the client waits for a reply until its read timeout. The lease
 // ends before that. New connections work, so the lock can still renew the lease, and release the lock.
-var deadConnection = world.Scenario{
-	Name:   "dead-connection",
-	What:   "Redis never replies on one connection of the holder",
-	About:  judge.Honest,
-	Renews: true,
+var deadConnection = course.Race{
+	Name:    "dead-connection",
+	What:    "Redis never replies on one connection of the holder",
+	About:   judge.Honest,
+	Renews:  true,
+	Summary: "one connection never replies",
+	Cost:    course.LostEarly,
 	Story: func(w *world.World) {
 		const shortTTL = ttl / 2
 		a, b := w.A, w.B

@@ -1,6 +1,7 @@
 package simulations
 
 import (
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -8,11 +9,14 @@ import (
 // The primary crashes before it has copied the lock to its replica, and the replica takes over. Redis
 // replies first and replicates later, so an acknowledged write can be lost. A lock on a majority of
 // several servers survives the failover of one.
-var failover = world.Scenario{
+var failover = course.Race{
 	Name:       "failover",
 	What:       "Redis fails over to a replica that has not received the lock",
 	About:      judge.Exclusion,
 	OwnServers: true,
+	Summary:    "a replica takes over without the lock",
+	Cost:       course.TwoHolders,
+	Breaks:     "stage1 stage2 stage3 stage4 stage5 fenced native articles",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		w.Redis[0].Detach()

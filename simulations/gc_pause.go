@@ -3,6 +3,7 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,10 +11,13 @@ import (
 // The holder is paused during Unlock: between the check and the DEL, if these are two commands.
 // Meanwhile the lease ends and another process acquires the lock. The check was right, but the DEL
 // deletes the new holder's lock. Redis has to compare and delete in one step.
-var gcPause = world.Scenario{
-	Name:  "gc-pause",
-	What:  "the process is paused inside Unlock until its lease has ended",
-	About: judge.OwnerOnly,
+var gcPause = course.Race{
+	Name:    "gc-pause",
+	What:    "the process is paused inside Unlock until its lease has ended",
+	About:   judge.OwnerOnly,
+	Summary: "a pause inside Unlock",
+	Cost:    course.TwoHolders,
+	Breaks:  "stage1 stage2 simple owner setnx-expire lua-acquire",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.TryLock(ttl)

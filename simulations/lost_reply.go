@@ -3,6 +3,7 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -13,10 +14,13 @@ import (
 //
 // The client reports the lost reply, as go-redis does with MaxRetries -1, or if all its retries fail.
 // By default it sends the command again first, which is the race resent.
-var lostReply = world.Scenario{
-	Name:  "lost-reply",
-	What:  "the reply to TryLock is lost, and the client does not resend the command",
-	About: judge.NoOrphan,
+var lostReply = course.Race{
+	Name:    "lost-reply",
+	What:    "the reply to TryLock is lost, and the client does not resend the command",
+	About:   judge.NoOrphan,
+	Summary: "the reply to TryLock is lost",
+	Cost:    course.BlockedForATTL,
+	Breaks:  "stage1 stage2 stage3 native articles",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.LoseReplySomewhere()

@@ -3,6 +3,7 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,10 +11,13 @@ import (
 // The holder is paused for longer than its lease, and its late Unlock deletes the lock of the next
 // holder. A plain DEL does not check whose key it is; a release that compares an owner token does. The pause
 // begins before the first command of Unlock, so a lock that has just looked at its own clock is late as well.
-var misdelete = world.Scenario{
-	Name:  "misdelete",
-	What:  "the process is paused until its lease has ended, and then unlocks",
-	About: judge.OwnerOnly,
+var misdelete = course.Race{
+	Name:    "misdelete",
+	What:    "the process is paused until its lease has ended, and then unlocks",
+	About:   judge.OwnerOnly,
+	Summary: "Unlock after the lease has ended",
+	Cost:    course.TwoHolders,
+	Breaks:  "stage1 simple setnx-expire lua-acquire", // stage 1, and three locks of the articles
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.TryLock(ttl)

@@ -3,16 +3,20 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
 
 // The work takes longer than the lease, and another process acquires the lock. Without renewal, both
 // are in the critical section, even if the release compares tokens.
-var overrun = world.Scenario{
-	Name:  "overrun",
-	What:  "the work takes longer than the lease",
-	About: judge.Exclusion,
+var overrun = course.Race{
+	Name:    "overrun",
+	What:    "the work takes longer than the lease",
+	About:   judge.Exclusion,
+	Summary: "the work outlasts the lease",
+	Cost:    course.TwoHolders,
+	Breaks:  "stage1 stage2 stage3 stage4 native articles",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.TryLock(ttl)

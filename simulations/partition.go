@@ -3,6 +3,7 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,10 +11,13 @@ import (
 // The network is slow, and then the holder cannot reach Redis at all. It cannot renew the lease, so
 // its own clock has to stop it before the lease ends. The lease counts from before the command was
 // sent, and not from the reply.
-var partition = world.Scenario{
-	Name:  "partition",
-	What:  "the network is slow, and then the holder cannot reach Redis",
-	About: judge.Told,
+var partition = course.Race{
+	Name:    "partition",
+	What:    "the network is slow, and then the holder cannot reach Redis",
+	About:   judge.Told,
+	Summary: "the holder cannot reach Redis",
+	Cost:    course.TwoHolders,
+	Breaks:  "stage1 stage2 stage3 stage4 native articles",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.SlowDown(400 * time.Millisecond)

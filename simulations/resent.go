@@ -1,6 +1,7 @@
 package simulations
 
 import (
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,10 +11,13 @@ import (
 // value of MaxRetries. The second reply describes what the first command left: the holder's own key
 // looks like another's, and a lock that was just released looks lost. Here, no other process acts between
 // the two commands. If one does, the second DEL of stages 1 and 2 deletes its lock.
-var resent = world.Scenario{
-	Name:  "resent",
-	What:  "the connection breaks after a command, and the client resends it (go-redis: by default)",
-	About: judge.Honest,
+var resent = course.Race{
+	Name:    "resent",
+	What:    "the connection breaks after a command, and the client resends it (go-redis: by default)",
+	About:   judge.Honest,
+	Summary: "the client sends a command twice",
+	Cost:    course.WrongError,
+	Breaks:  "stage1 stage2 stage3 native articles",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.ResendSomewhere()

@@ -1,7 +1,6 @@
-// Package simulations defines the races, one in each file, and the verdict that each lock is expected to
-// get. Play runs a race on a lock. Package
-// world executes the steps of a race. Start with this file; then read misdelete.go or any other race,
-// staircase.go (the expected verdicts) and stages.go.
+// Package simulations defines the races, one in each file, with the locks that break in it. Play runs a race on a
+// lock. Package world executes the steps of a race. Start with this file; then read misdelete.go or any other race,
+// staircase.go (the list of the races) and stages.go.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package simulations

@@ -2,12 +2,14 @@ package simulations_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/verdict"
 )
 
@@ -32,7 +34,7 @@ func TestStaircase(t *testing.T) {
 	}
 }
 
-// Cell and Answer count the locks in the order of beyond.Columns, and no row has a verdict too many.
+// Cell and Answer count the locks in the order of beyond.Columns.
 func TestExpectedVerdictsMatchTheColumns(t *testing.T) {
 	columns := beyond.Columns()
 	for _, race := range simulations.Scenarios() {
@@ -41,11 +43,26 @@ func TestExpectedVerdictsMatchTheColumns(t *testing.T) {
 			require.Contains(t, []verdict.Verdict{verdict.Holds, verdict.Broken, verdict.NotOffered}, want, "%s on %s", race.Name, subject.Name)
 			require.Equal(t, want, simulations.Cell(race.Name, i), "%s on %s", race.Name, subject.Name)
 		}
-		require.Empty(t, simulations.Cell(race.Name, len(columns)), "%s has too many verdicts", race.Name)
+		require.Empty(t, simulations.Cell(race.Name, len(columns)), "course.Columns has a lock too many")
 	}
 	require.Equal(t, "stage3_lua", columns[simulations.Answer("gc-pause")].Name)
 	require.Equal(t, -1, simulations.Answer("no-such-race"))
 	require.Empty(t, simulations.Expected("gc-pause", "no-such-lock"))
+	require.Empty(t, simulations.Expected("gc-pause", "sleeping"))
+	require.Empty(t, simulations.Expected("node-down", "quorum"), "the race is one of beyond")
+}
+
+func TestRacesAreComplete(t *testing.T) {
+	require.Len(t, course.Races, len(beyond.Rows()), "two races have the same name")
+	for _, race := range simulations.Scenarios() {
+		require.NotEmpty(t, course.Races[race.Name].Summary, "%s has no Summary", race.Name)
+		require.NotEmpty(t, course.Races[race.Name].Cost, "%s has no Cost", race.Name)
+	}
+	for _, race := range course.Races {
+		for _, lock := range strings.Fields(race.Breaks) {
+			require.True(t, lock == "articles" || race.Verdict(lock) == verdict.Broken, "%s cannot run on %q", race.Name, lock)
+		}
+	}
 }
 
 // A run is deterministic: its report is identical every time, even if others run in parallel.

@@ -3,6 +3,7 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -11,10 +12,13 @@ import (
 // paused between any check and the write after it, so no lock with a lease can prevent this. The
 // resource has to refuse the late write, by comparing fencing tokens. This race has no reads: if a write
 // depends on one, the resource has to register the token at the read too.
-var stopTheWorld = world.Scenario{
-	Name:  "stop-the-world",
-	What:  "the process is paused between its check and its write",
-	About: judge.Fenced,
+var stopTheWorld = course.Race{
+	Name:    "stop-the-world",
+	What:    "the process is paused between its check and its write",
+	About:   judge.Fenced,
+	Summary: "a long pause before a write",
+	Cost:    course.TwoHolders,
+	Breaks:  "stage1 stage2 stage3 stage4 stage5 quorum native articles",
 	Story: func(w *world.World) {
 		a, b := w.A, w.B
 		a.TryLock(ttl)

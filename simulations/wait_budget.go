@@ -3,6 +3,7 @@ package simulations
 import (
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,11 +11,17 @@ import (
 // The network is slow, and the wait must still end within its time limit. A limit that counts only the
 // sleeps is exceeded by the duration of every command. A lock that is acquired after the limit must be
 // released; otherwise it is taken in Redis, and nobody holds it.
-var waitBudget = world.Scenario{
-	Name:  "wait-budget",
-	What:  "the network is slow, and the wait has a time limit",
-	About: judge.BoundedWait,
-	Waits: true,
+//
+// block-forever has no time limit. This race sets one, and shows that it is not kept; the article does
+// not promise it.
+var waitBudget = course.Race{
+	Name:    "wait-budget",
+	What:    "the network is slow, and the wait has a time limit",
+	About:   judge.BoundedWait,
+	Waits:   true,
+	Summary: "a time limit on a slow network",
+	Cost:    course.LateWait,
+	Breaks:  "block-forever block-budget",
 	Story: func(w *world.World) {
 		a, b, c := w.A, w.B, w.C
 		a.TryLock(ttl)

@@ -1,8 +1,10 @@
 package beyond
 
 import (
+	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -11,20 +13,21 @@ import (
 const ttl = 10 * time.Second
 
 // Scenarios returns the races that only fenced and quorum can take part in.
-func Scenarios() []world.Scenario {
-	return []world.Scenario{
-		{Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost,
-			What: "a failover loses the lock and the counter of its fencing tokens"},
-		{Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
-			What: "a node crashes, and the lock continues with the others"},
-		{Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty,
-			What: "a node loses its keys, and restarts before the lease ends"},
-		{Name: "restart-late", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
-			What: "the same, but the node stays down for longer than any TTL"},
-		{Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump,
-			What: "the clock of a node jumps, and a lease ends too early there"},
-	}
-}
+func Scenarios() []world.Scenario { return slices.Clone(scenarios) }
+
+// In these races, Breaks considers only fenced and quorum.
+var scenarios = course.Add([]course.Race{
+	{Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost, Breaks: "fenced",
+		What: "a failover loses the lock and the counter of its fencing tokens"},
+	{Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
+		What: "a node crashes, and the lock continues with the others"},
+	{Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty, Breaks: "quorum",
+		What: "a node loses its keys, and restarts before the lease ends"},
+	{Name: "restart-late", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
+		What: "the same, but the node stays down for longer than any TTL"},
+	{Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump, Breaks: "quorum",
+		What: "the clock of a node jumps, and a lease ends too early there"},
+}...)
 
 // The failover loses the lock and the counter of its tokens, so that the same token is issued twice.
 func fenceLost(w *world.World) {

@@ -8,26 +8,19 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
 
 func TestScenarios(t *testing.T) {
-	want := map[string]map[string]verdict.Verdict{
-		"fence-lost":    {"fenced": verdict.Broken, "quorum": verdict.Holds},
-		"node-down":     {"fenced": verdict.NotOffered, "quorum": verdict.Holds},
-		"restart-empty": {"fenced": verdict.NotOffered, "quorum": verdict.Broken},
-		"restart-late":  {"fenced": verdict.NotOffered, "quorum": verdict.Holds},
-		"clock-jump":    {"fenced": verdict.NotOffered, "quorum": verdict.Broken},
-	}
-	require.Len(t, beyond.Scenarios(), len(want))
 	for _, scenario := range beyond.Scenarios() {
 		for _, subject := range beyond.Subjects()[:2] {
 			t.Run(scenario.Name+"/"+subject.Name, func(t *testing.T) {
 				report := simulations.Play(t, scenario, subject)
 				t.Logf("\n%s", report)
-				report.Require(t, want[scenario.Name][subject.Name], scenario.About)
+				report.Require(t, course.Races[scenario.Name].Verdict(subject.Name), scenario.About)
 			})
 		}
 	}

@@ -1,5 +1,7 @@
 package docgen
 
+import "redislocklab/simulations/internal/course"
+
 import "redislocklab/simulations/translate"
 
 // word returns a word of a generated table or title in the language of the current document.
@@ -79,13 +81,13 @@ var chineseWords = map[string]string{
 	"Error handling: `lost-reply` (stage 4)":                       "错误处理：`lost-reply`（第 4 阶段）",
 
 	// The costs of a failure.
-	"cost of a failure": "未通过的后果",
-	twoHolders:          "两个持有者",
-	blocked:             "锁永远不释放",
-	blockedForATTL:      "锁白白占用，最多一个 TTL",
-	lateWait:            "等待时间过长",
-	wrongError:          "返回的结果或错误不对",
-	lostEarly:           "本来保得住的锁丢了",
+	"cost of a failure":   "未通过的后果",
+	course.TwoHolders:     "两个持有者",
+	course.Blocked:        "锁永远不释放",
+	course.BlockedForATTL: "锁白白占用，最多一个 TTL",
+	course.LateWait:       "等待时间过长",
+	course.WrongError:     "返回的结果或错误不对",
+	course.LostEarly:      "本来保得住的锁丢了",
 
 	// The summaries of the races.
 	"a crash while acquiring the lock":       "加锁途中进程崩溃",

@@ -8,6 +8,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -25,8 +26,8 @@ func TestComparisonsAreTranslated(t *testing.T) {
 // The table of races says what a failure costs. The judge must say the same about each run that breaks.
 func TestCostsAgreeWithTheJudge(t *testing.T) {
 	consequences := map[string]userlock.Consequence{
-		twoHolders: userlock.TwoHolders, blocked: userlock.Blocked,
-		blockedForATTL: userlock.Delay, lateWait: userlock.Delay, wrongError: userlock.Delay,
+		course.TwoHolders: userlock.TwoHolders, course.Blocked: userlock.Blocked,
+		course.BlockedForATTL: userlock.Delay, course.LateWait: userlock.Delay, course.WrongError: userlock.Delay,
 	}
 	for _, lock := range slices.Concat(simulations.Stages(), articles.Subjects()) {
 		runner := simulations.NewRunner(lock)
@@ -36,10 +37,10 @@ func TestCostsAgreeWithTheJudge(t *testing.T) {
 			if run.Verdict != verdict.Broken || neverExpires {
 				continue
 			}
-			cost := summaries[race.Name].cost
+			cost := course.Races[race.Name].Cost
 			finding := userlock.Finding{Race: race.Name, Invariant: run.Violation.Invariant, Run: &run}
 			require.Equal(t, consequences[cost], finding.Consequence(), "%s on %s", race.Name, lock.Name)
-			require.Equal(t, cost == wrongError, run.Violation.Invariant == judge.Honest)
+			require.Equal(t, cost == course.WrongError, run.Violation.Invariant == judge.Honest)
 		}
 	}
 }

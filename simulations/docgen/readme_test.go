@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"redislocklab/simulations"
 )
 
 func readDocument(t *testing.T, path string) string {
@@ -40,12 +38,5 @@ func TestReadmeLinksToEveryPage(t *testing.T) {
 		}
 		link := "(simulations/docs/" + filepath.Base(page) + ")"
 		require.True(t, strings.Contains(index, link), "the README has no link %s", link)
-	}
-}
-
-func TestEveryRaceHasASummary(t *testing.T) {
-	require.Len(t, summaries, len(simulations.Scenarios()))
-	for _, race := range simulations.Scenarios() {
-		require.Contains(t, summaries, race.Name)
 	}
 }

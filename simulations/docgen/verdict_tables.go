@@ -8,6 +8,7 @@ import (
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
@@ -27,33 +28,6 @@ func withSymbols(rows [][]string) string {
 	return markdownTable(rows)
 }
 
-// What it costs if a lock breaks in a race.
-const (
-	twoHolders     = "two holders"
-	blocked        = "blocked for ever"
-	blockedForATTL = "blocked for up to a TTL"
-	lateWait       = "a wait that ends late"
-	wrongError     = "a wrong error or result"
-	lostEarly      = "a lock lost without need"
-)
-
-// summaries say in a few words what happens in each race, for a reader who has not begun the lessons.
-var summaries = map[string]struct{ what, cost string }{
-	"crash-before-expire": {"a crash while acquiring the lock", blocked},
-	"misdelete":           {"Unlock after the lease has ended", twoHolders},
-	"gc-pause":            {"a pause inside Unlock", twoHolders},
-	"handoff":             {"a release while others wait", lateWait},
-	"wait-budget":         {"a time limit on a slow network", lateWait},
-	"holder-crash":        {"the holder crashes while another waits", lateWait},
-	"lost-reply":          {"the reply to TryLock is lost", blockedForATTL},
-	"resent":              {"the client sends a command twice", wrongError},
-	"overrun":             {"the work outlasts the lease", twoHolders},
-	"partition":           {"the holder cannot reach Redis", twoHolders},
-	"dead-connection":     {"one connection never replies", lostEarly},
-	"stop-the-world":      {"a long pause before a write", twoHolders},
-	"failover":            {"a replica takes over without the lock", twoHolders},
-}
-
 // A column of a table has a cell for each race.
 type column struct {
 	head string
@@ -61,8 +35,8 @@ type column struct {
 }
 
 var (
-	summaryColumn = column{"what happens", func(race world.Scenario) string { return summaries[race.Name].what }}
-	costColumn    = column{"cost of a failure", func(race world.Scenario) string { return summaries[race.Name].cost }}
+	summaryColumn = column{"what happens", func(race world.Scenario) string { return course.Races[race.Name].Summary }}
+	costColumn    = column{"cost of a failure", func(race world.Scenario) string { return course.Races[race.Name].Cost }}
 	whatColumn    = column{"what happens", func(race world.Scenario) string { return race.What }}
 	promiseColumn = column{"promise", func(race world.Scenario) string { return string(race.About) }}
 )

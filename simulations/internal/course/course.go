@@ -1,0 +1,76 @@
+// Package course has the type in which the races of packages simulations and beyond are written, and derives their
+// expected verdicts.
+package course
+
+import (
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
+)
+
+// Race has the fields of a world.Scenario, and says what the course expects of it.
+type Race struct {
+	Name, What                string
+	About                     judge.Invariant
+	Waits, Renews, OwnServers bool
+	Nodes                     int
+	Story                     func(w *world.World)
+
+	Summary string // what happens, in a few words, for a reader who has not begun the lessons
+	Cost    string // one of the constants below
+	Breaks  string // the locks that break, separated by spaces; "articles" stands for all locks of the articles
+}
+
+// What it costs if a lock breaks in a race.
+const (
+	TwoHolders     = "two holders"
+	Blocked        = "blocked for ever"
+	BlockedForATTL = "blocked for up to a TTL"
+	LateWait       = "a wait that ends late"
+	WrongError     = "a wrong error or result"
+	LostEarly      = "a lock lost without need"
+)
+
+// The locks with expected verdicts, and what they offer. Columns has the order of beyond.Columns.
+var (
+	Columns  = strings.Fields("stage1 stage2 stage3 stage4 stage5 fenced quorum native")
+	articles = strings.Fields("simple owner lua setnx-expire lua-acquire try block-forever block-budget")
+	lesson4  = strings.Fields("sleeping waking") // these have a verdict only in handoff
+
+	waiting  = strings.Fields("stage4 stage5 fenced block-forever block-budget sleeping waking")
+	renewing = strings.Fields("stage5 fenced quorum")
+	nodes    = map[string]int{"quorum": 3} // the others have one
+)
+
+// Verdict returns the verdict that the race must give on a lock; "": none is expected.
+func (r Race) Verdict(lock string) verdict.Verdict {
+	breaks, ofArticle := strings.Fields(r.Breaks), slices.Contains(articles, lock)
+	known := slices.Contains(Columns, lock) || ofArticle || slices.Contains(lesson4, lock) && r.Name == "handoff"
+	switch {
+	case !known:
+		return ""
+	case r.Waits && !slices.Contains(waiting, lock), r.Renews && !slices.Contains(renewing, lock), r.Nodes > max(nodes[lock], 1):
+		return verdict.NotOffered
+	case slices.Contains(breaks, lock), ofArticle && slices.Contains(breaks, "articles"):
+		return verdict.Broken
+	}
+	return verdict.Holds
+}
+
+// Races has the races that Add has received, by name.
+var Races = map[string]Race{}
+
+// Add adds races to Races, and returns their scenarios. Call it only while a package is initialized.
+func Add(races ...Race) (scenarios []world.Scenario) {
+	for _, r := range races {
+		Races[r.Name] = r
+		scenarios = append(scenarios, world.Scenario{
+			Name: r.Name, What: r.What, About: r.About, Story: r.Story,
+			Waits: r.Waits, Renews: r.Renews, Nodes: r.Nodes, OwnServers: r.OwnServers,
+		})
+	}
+	return scenarios
+}
