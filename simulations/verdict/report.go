@@ -34,7 +34,7 @@ type Report struct {
 	Reason    string          `json:"reason,omitempty"`    // if NotJudged or NotOffered
 	Lacks     string          `json:"lacks,omitempty"`     // the command that is the reason, because the embedded Redis lacks it: "HPEXPIRE"
 	Trace     trace.Trace     `json:"events,omitempty"`    // of the race, or of the run that breaks a promise
-	Point     int             `json:"-"`                   // the number of events with which the race has made its point; 0: all
+	Point     int             `json:"point,omitempty"`     // the number of events with which the race has made its point; 0: all
 	Schedule  string          `json:"schedule,omitempty"`  // replays the run; "" for a race
 	Tries     int             `json:"tries,omitempty"`     // runs until the promise broke; 0 unless the lock is nondeterministic
 	Schedules int             `json:"schedules,omitempty"` // within the bounds
