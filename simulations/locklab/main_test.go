@@ -77,7 +77,7 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 		{shop, "replay 2 AAAtBA", 0, "A deleted the lock that B holds"},
 		{shop, "play 2 aaa", 6, ""},
 		{empty, "stage1", 0, "Your turn: locklab exercise1."},
-		{filepath.Join(root, "simulations"), "stage1", 0, "The whole lock is in ../stage1_setnx/lock.go."},
+		{filepath.Join(root, "simulations"), "stage1 more", 0, "../stage1_setnx/lock.go"},
 		{filepath.Join(root, "simulations"), "judge drawing", 2, "(docs/judge-your-lock.md)"},
 		{empty, "judge", 1, "judge needs more arguments: LOCK"},
 		{empty, "judge ./lock", 2, "not judged: there is no folder lock"},

@@ -11,7 +11,7 @@ var hinted = []answer{
 	return l.client.Do(ctx, "PEXPIRE", key(l.name), ttl.Milliseconds()).Bool()`, "hint 0"},
 	}},
 	{exercise: 2, name: "the third hint", edits: []edit{
-		{"acquire(ctx context.Context", "acquire(ctx context.Context, token string"},
+		{"acquire(\n\tctx context.Context", "acquire(\n\tctx context.Context, token string"},
 		{"release(ctx context.Context", "release(ctx context.Context, token string"},
 		importing("crypto/rand", "errors"),
 		{`return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()`, "hint 0"},
