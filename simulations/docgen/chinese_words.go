@@ -2,8 +2,6 @@ package docgen
 
 import "redislocklab/simulations/internal/course"
 
-import "redislocklab/simulations/translate"
-
 // word returns a word of a generated table or title in the language of the current document.
 func (g *Generator) word(english string) string {
 	if word, found := chineseWords[english]; found && g.translated {
@@ -104,30 +102,3 @@ var chineseWords = map[string]string{
 	"a long pause before a write":            "写入之前长时间暂停",
 	"a replica takes over without the lock":  "主从切换，锁还没同步",
 }
-
-// Parts of the documents that other packages write.
-var _ = translate.Add(translate.Table{
-	"promises":                          "保证",
-	"every interleaving":                "所有执行顺序",
-	"schedules, or the one that breaks": "调度序列数，或者出错的调度序列",
-	"lock":                              "锁",
-	"states":                            "状态数",
-	"with make":                         "使用 make",
-	"without make":                      "不用 make",
-	"command":                           "命令",
-	"variables":                         "变量",
-	"number":                            "编号",
-	"number, %s":                        "编号，$1",
-	"RACE or SCHEDULE":                  "RACE 或 SCHEDULE",
-	"LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, RACE or SCHEDULE, PROMISES":                        "LOCK 或 PROGRAM 或 JAVA_LOCK 和 JAVA_CP, RACE 或 SCHEDULE, PROMISES",
-	"LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS, EXPIRIES, FAULTS, PROMISES, FORMAT, RULES": "LOCK 或 PROGRAM 或 JAVA_LOCK 和 JAVA_CP, ACTORS, EXPIRIES, FAULTS, PROMISES, FORMAT, RULES",
-	"LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, MOVES, ACTORS, EXPIRIES, FAULTS, PROMISES":         "LOCK 或 PROGRAM 或 JAVA_LOCK 和 JAVA_CP, MOVES, ACTORS, EXPIRIES, FAULTS, PROMISES",
-	"(not on Windows) %s":        "（不支持 Windows）$1",
-	"in `simulations/peers`: %s": "在 `simulations/peers` 里：$1",
-
-	"%s; in `simulations/peers` and `simulations/shop/postgres`: %s": "$1；在 `simulations/peers` 和 `simulations/shop/postgres` 里：$2",
-	"`go test -c %s` and `%s`":                                       "`go test -c $1` 和 `$2`",
-
-	"what it does": "作用",
-	"stage":        "阶段",
-})

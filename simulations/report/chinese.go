@@ -84,26 +84,3 @@ func (s Run) chineseSentence() string {
 	}
 	return text + "：" + translate.Text(s.Violation.Text) + "。"
 }
-
-var _ = translate.Add(translate.Table{
-	OneInterleaving: "多个进程的一种执行顺序",
-	"The five stages, and the locks beyond them":        "五个阶段，以及进阶的锁",
-	"More races, for the locks beyond the stages":       "进阶的锁特有的故障场景",
-	"The locks of three articles, as they were printed": "三篇文章里的锁，与原文一致",
-
-	lessons[0].title:   "进程 A 误删了进程 B 的锁：“判断”和“删除”是两条命令，不是原子操作。",
-	lessons[0].problem: "A 在这两行之间暂停。锁过期，B 加锁成功，然后 A 把 B 的锁删了。",
-	lessons[0].reply:   "一个 Lua 脚本完成“判断 + 删除”，中间没有时间窗口，B 的锁还在。",
-	lessons[1].title:   "锁永远不会过期：持有者还没设置过期时间就崩溃了。",
-	lessons[1].problem: "A 在加锁的两行之间崩溃，之后所有进程都无法加锁。",
-	lessons[1].reply:   "一条命令同时加锁和设置过期时间。A 崩溃以后，锁会自动过期。",
-	lessons[2].title:   "A 误删了 B 的锁：删除之前没有判断锁是谁的。",
-	lessons[2].problem: "A 的业务还没执行完，锁就过期了，B 加锁成功。然后 A 删除了 key，但这已经是 B 的锁。",
-	lessons[2].reply:   "value 里存了唯一标识。A 发现标识是 B 的，所以不删除。",
-	lessons[3].title:   "B 等得太久：等待超时只算了两次重试之间的休眠。",
-	lessons[3].problem: "B 最多等待一秒。执行命令的时间没有算进去，所以实际等得更久。",
-	lessons[3].reply:   "context 限制整个等待过程，B 等满一秒就放弃。",
-	lessons[4].title:   "A 和 B 同时在临界区里：A 的业务还没执行完，锁就过期了。",
-	lessons[4].problem: "A 还在执行业务，锁已经过期，所以 B 也能加锁。",
-	lessons[4].reply:   "A 执行业务期间，看门狗不断续期，所以 B 无法加锁。",
-})

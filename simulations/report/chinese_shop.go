@@ -1,7 +1,5 @@
 package report
 
-import "redislocklab/simulations/translate"
-
 // chineseShop is chinesePage for the ticket shop.
 var chineseShop = []string{
 	`>The shop ↓<`, `>秒杀与超卖 ↓<`,
@@ -24,9 +22,3 @@ of Transaction. Keys: ← → Home End.`,
 	"'no other handler'", "'不对比'",
 	"('.outcome').textContent}.`", "('.outcome').textContent}。`",
 }
-
-var _ = translate.Add(translate.Table{
-	simplestDamage: "下面是让数据出错的最简单的时序。",
-	oneExample:     "全部 $1 次运行的数据都正确，下面是其中一次。",
-	noDamage:       "数据正确",
-})

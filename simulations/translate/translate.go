@@ -6,12 +6,14 @@ package translate
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Table has the Chinese text of an English one. A key may contain the verbs %s and %d, as in a format: %s stands for
@@ -24,60 +26,75 @@ type format struct {
 	literal string // the longest text between the verbs; searching for it is much faster than the pattern
 }
 
-var (
-	texts   = Table{} // without verbs
-	formats Table     // with verbs
-	chinese atomic.Bool
+// added has the tables of Add.
+var added = Table{}
 
-	// compile makes the formats usable. The most specific ones come first: those that begin with the longest text.
-	compile = sync.OnceValue(func() (all []format) {
-		bySpecificity := func(a, b string) int {
-			return cmp.Or(strings.IndexByte(b, '%')-strings.IndexByte(a, '%'), len(b)-len(a), strings.Compare(a, b))
+// index has the formats of the lab's catalogue and of Add.
+var index = sync.OnceValue(func() []format {
+	formats := Table{}
+	for english, chinese := range i18n.Catalogue() {
+		if letter.MatchString(verb.ReplaceAllString(english, "")) { // "%s: %s" would match too much
+			formats[english] = numbered(chinese)
 		}
-		for _, english := range slices.SortedFunc(maps.Keys(formats), bySpecificity) {
-			literal := slices.MaxFunc(verb.Split(english, -1), func(a, b string) int { return len(a) - len(b) })
-			all = append(all, format{pattern(english), formats[english], literal})
-		}
-		return all
-	})
+	}
+	maps.Copy(formats, added)
+	maps.DeleteFunc(formats, func(english, _ string) bool { return !verb.MatchString(english) })
+
+	// The most specific formats come first: those that begin with the longest text.
+	bySpecificity := func(a, b string) int {
+		return cmp.Or(strings.IndexByte(b, '%')-strings.IndexByte(a, '%'), len(b)-len(a), strings.Compare(a, b))
+	}
+	var all []format
+	for _, english := range slices.SortedFunc(maps.Keys(formats), bySpecificity) {
+		literal := slices.MaxFunc(verb.Split(english, -1), func(a, b string) int { return len(a) - len(b) })
+		all = append(all, format{pattern(english), formats[english], literal})
+	}
+	return all
+})
+
+var (
+	verb        = regexp.MustCompile(`%[sdvqw]`)
+	indexedVerb = regexp.MustCompile(`%(?:\[(\d)\])?[sdvqw]`)
+	letter      = regexp.MustCompile(`[A-Za-z]`)
 )
 
-var verb = regexp.MustCompile(`%[sd]`)
+// numbered turns the verbs of a format into $1, $2 …
+func numbered(format string) string {
+	n := 0
+	return indexedVerb.ReplaceAllStringFunc(format, func(verb string) string {
+		n++
+		if index := indexedVerb.FindStringSubmatch(verb)[1]; index != "" {
+			n = int(index[0] - '0')
+		}
+		return fmt.Sprintf("$%d", n)
+	})
+}
 
 // pattern matches the texts that a format can become.
 func pattern(format string) *regexp.Regexp {
-	return regexp.MustCompile(`^` + strings.NewReplacer(`%s`, `(\S(?: ?\S)*?)`, `%d`, `([\d,]+)`).Replace(regexp.QuoteMeta(format)) + `$`)
+	return regexp.MustCompile(`^` + verb.ReplaceAllStringFunc(regexp.QuoteMeta(format), func(verb string) string {
+		if verb == "%d" {
+			return `([\d,]+)`
+		}
+		return `(\S(?: ?\S)*?)`
+	}) + `$`)
 }
 
 // Add adds the texts of a package. Only its initialization may call this.
 func Add(table Table) struct{} {
-	if formats == nil {
-		formats = Table{}
-	}
-	for english, text := range table {
-		if verb.MatchString(english) {
-			formats[english] = text
-		} else {
-			texts[english] = text
-		}
-	}
+	maps.Copy(added, table)
 	return struct{}{}
 }
 
 // Use sets the language of the output: "zh", or anything that begins with it in any case, for Chinese. No run may be in
 // progress.
-func Use(language string) { chinese.Store(strings.HasPrefix(strings.ToLower(language), "zh")) }
+func Use(language string) { i18n.Use(language) }
 
 // Chinese reports whether the output is Chinese.
-func Chinese() bool { return chinese.Load() }
+func Chinese() bool { return i18n.Chinese() }
 
 // Language returns the language of the output, for Use.
-func Language() string {
-	if Chinese() {
-		return "zh"
-	}
-	return "en"
-}
+func Language() string { return i18n.Language() }
 
 // Text returns a text in the language of the output. Without a translation, it stays English.
 func Text(english string) string {
@@ -89,10 +106,10 @@ func Text(english string) string {
 
 // InChinese returns the Chinese text. Without a translation, it stays English.
 func InChinese(english string) string {
-	if text, found := texts[english]; found {
+	if text := cmp.Or(added[english], i18n.Catalogue()[english]); text != "" && !verb.MatchString(english) {
 		return text
 	}
-	for _, f := range compile() {
+	for _, f := range index() {
 		if !strings.Contains(english, f.literal) {
 			continue
 		}

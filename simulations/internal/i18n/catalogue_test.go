@@ -1,0 +1,93 @@
+package i18n
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestEveryMessageHasATranslation(t *testing.T) {
+	for message, position := range messagesInSource(t) {
+		if Catalogue()[message] == "" {
+			t.Errorf("%s: add to the catalogue:\nmsgid %q\nmsgstr \"\"", position, message)
+		}
+	}
+}
+
+func TestEveryTranslationHasAMessage(t *testing.T) {
+	messages := messagesInSource(t)
+	list, _ := files.ReadDir(".")
+	for _, file := range list {
+		text, _ := files.ReadFile(file.Name())
+		entries, err := parse(string(text))
+		require.NoError(t, err)
+		for _, e := range entries {
+			if messages[e.message] == "" && !strings.HasSuffix(file.Name(), ".todo.po") {
+				t.Errorf("%s: no code has the message %q", file.Name(), e.message)
+			}
+			if Catalogue()[e.message] != e.translation {
+				t.Errorf("%s: another file translates %q differently", file.Name(), e.message)
+			}
+		}
+	}
+}
+
+// argument accepts every verb, and records the last one.
+type argument struct{ verb rune }
+
+func (a *argument) Format(_ fmt.State, verb rune) { a.verb = verb }
+func (a *argument) Error() string                 { return "" }
+
+// verbs returns the verb with which a format prints each argument, or 0 if it omits it. It reports whether the format
+// is valid with that many arguments.
+func verbs(format string, count int) ([]rune, bool) {
+	arguments := make([]any, count)
+	for i := range arguments {
+		arguments[i] = &argument{}
+	}
+	text := fmt.Errorf(format, arguments...).Error()
+	used := make([]rune, count)
+	for i, a := range arguments {
+		used[i] = a.(*argument).verb
+	}
+	return used, !strings.Contains(text, "%!")
+}
+
+func TestTranslationsTakeTheArgumentsOfTheirMessages(t *testing.T) {
+	for message := range messagesInSource(t) {
+		for count := 1; count <= strings.Count(message, "%"); count++ {
+			english, valid := verbs(message, count)
+			if !valid {
+				continue
+			}
+			chinese, valid := verbs(Catalogue()[message], count)
+			for i, verb := range chinese {
+				valid = valid && (verb == 0 || verb == english[i])
+			}
+			if !valid {
+				t.Errorf("%q does not fit the arguments of %q", Catalogue()[message], message)
+			}
+			break
+		}
+	}
+}
+
+func TestParse(t *testing.T) {
+	entries, err := parse("\ufeff# judge\r\n\r\nmsgid \"a \\\"lock\\\"\"\r\nmsgstr \"锁\"\r\n")
+	require.NoError(t, err)
+	require.Equal(t, []entry{{`a "lock"`, "锁"}}, entries)
+	for _, text := range []string{`msgstr "a"`, "msgid \"a\"\nmsgid \"b\"", "msgid a"} {
+		_, err := parse(text)
+		require.Error(t, err, text)
+	}
+}
+
+func TestLanguageInAnyCase(t *testing.T) {
+	t.Cleanup(func() { Use("") })
+	for language, want := range map[string]string{"zh": "zh", "ZH": "zh", "Zh-cn": "zh", "": "en", "EN": "en", "de": "en"} {
+		Use(language)
+		require.Equal(t, want, Language(), language)
+	}
+}

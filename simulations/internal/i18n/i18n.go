@@ -1,0 +1,69 @@
+// Package i18n writes the lab's messages in the language of the output. A message is an English text or format, and
+// the catalogue has its translation.
+//
+// The message of Text, Sprintf, Errorf, Mark and Error must be a constant, so that a test can compare the messages with
+// the catalogue. Arguments are not translated. Nothing may be decided by a text that this package has returned.
+package i18n
+
+import (
+	"fmt"
+	"strings"
+	"sync/atomic"
+)
+
+var chinese atomic.Bool
+
+// Use sets the language of the output: "zh", or anything that begins with it in any case, for Chinese. No run may be in
+// progress.
+func Use(language string) { chinese.Store(strings.HasPrefix(strings.ToLower(language), "zh")) }
+
+// Chinese reports whether the output is Chinese.
+func Chinese() bool { return chinese.Load() }
+
+// Language returns the language of the output, for Use.
+func Language() string {
+	if Chinese() {
+		return "zh"
+	}
+	return "en"
+}
+
+// Text returns a message in the language of the output.
+func Text(message string) string { return Lookup(message) }
+
+// Sprintf is fmt.Sprintf with a translated format.
+func Sprintf(format string, args ...any) string {
+	if !Chinese() {
+		return fmt.Sprintf(format, args...) // go vet recognizes this call, and checks the callers
+	}
+	return fmt.Sprintf(Lookup(format), args...)
+}
+
+// Errorf is fmt.Errorf with a translated format.
+func Errorf(format string, args ...any) error {
+	if !Chinese() {
+		return fmt.Errorf(format, args...)
+	}
+	return fmt.Errorf(Lookup(format), args...)
+}
+
+// Error is an error for a package variable, which exists before the language is set.
+type Error string
+
+// Error returns the message in the language of the output.
+func (e Error) Error() string { return Lookup(string(e)) }
+
+// Mark returns a message unchanged. It is for a table, which exists before the language is set: Lookup translates the
+// message when it is printed.
+func Mark(message string) string { return message }
+
+// Lookup returns a message of Mark in the language of the output. Any other text stays as it is.
+func Lookup(marked string) string {
+	if !Chinese() {
+		return marked
+	}
+	if translation, found := Catalogue()[marked]; found {
+		return translation
+	}
+	return marked
+}

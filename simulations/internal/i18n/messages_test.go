@@ -1,0 +1,109 @@
+package i18n
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// messagesInSource returns the messages of all modules of the lab, each with a position in the source code.
+func messagesInSource(t *testing.T) map[string]string {
+	positions := token.NewFileSet()
+	packages := map[string][]*ast.File{}
+	require.NoError(t, filepath.WalkDir("../..", func(path string, file fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case file.IsDir() && (file.Name() == "testdata" || strings.HasPrefix(file.Name(), "exercise")):
+			return fs.SkipDir
+		case strings.HasSuffix(path, ".go"):
+			parsed, err := parser.ParseFile(positions, path, nil, parser.SkipObjectResolution)
+			packages[filepath.Dir(path)] = append(packages[filepath.Dir(path)], parsed)
+			return err
+		}
+		return nil
+	}))
+	messages := map[string]string{}
+	for _, files := range packages {
+		constants := constantsOf(files)
+		for _, argument := range messageArguments(files) {
+			position := positions.Position(argument.Pos()).String()
+			message, ok := constants.value(argument)
+			if !ok {
+				t.Errorf("%s: the message is not a literal or a constant of its package; use Mark and Lookup", position)
+				continue
+			}
+			messages[message] = position
+		}
+	}
+	return messages
+}
+
+// messageArguments returns the first argument of each call that takes a message.
+func messageArguments(files []*ast.File) (arguments []ast.Expr) {
+	for _, file := range files {
+		for node := range ast.Preorder(file) {
+			call, ok := node.(*ast.CallExpr)
+			if !ok {
+				continue
+			}
+			function, ok := call.Fun.(*ast.SelectorExpr)
+			if !ok || !slices.Contains([]string{"Text", "Sprintf", "Errorf", "Error", "Mark"}, function.Sel.Name) {
+				continue
+			}
+			if name, ok := function.X.(*ast.Ident); ok && name.Name == "i18n" {
+				arguments = append(arguments, call.Args[0])
+			}
+		}
+	}
+	return arguments
+}
+
+// constants has the expression of each constant of a package.
+type constants map[string]ast.Expr
+
+func constantsOf(files []*ast.File) constants {
+	all := constants{}
+	for _, file := range files {
+		for _, declaration := range file.Decls {
+			group, ok := declaration.(*ast.GenDecl)
+			if !ok || group.Tok != token.CONST {
+				continue
+			}
+			for _, spec := range group.Specs {
+				for i, value := range spec.(*ast.ValueSpec).Values {
+					all[spec.(*ast.ValueSpec).Names[i].Name] = value
+				}
+			}
+		}
+	}
+	return all
+}
+
+// value evaluates a constant string.
+func (c constants) value(expression ast.Expr) (string, bool) {
+	switch e := expression.(type) {
+	case *ast.BasicLit:
+		text, err := strconv.Unquote(e.Value)
+		return text, err == nil
+	case *ast.Ident:
+		return c.value(c[e.Name])
+	case *ast.BinaryExpr:
+		left, hasLeft := c.value(e.X)
+		right, hasRight := c.value(e.Y)
+		return left + right, hasLeft && hasRight
+	case *ast.CallExpr:
+		if name, ok := e.Fun.(*ast.Ident); ok && name.Name == "string" {
+			return c.value(e.Args[0])
+		}
+	}
+	return "", false
+}
