@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -98,7 +99,7 @@ func Language() string { return i18n.Language() }
 
 // Text returns a text in the language of the output. Without a translation, it stays English.
 func Text(english string) string {
-	if !Chinese() {
+	if !Chinese() || os.Getenv("I18N_STRICT") != "" {
 		return english
 	}
 	return InChinese(english)
@@ -132,7 +133,7 @@ func expand(chinese, english string, at []int) string {
 
 // Lines translates each line, without the spaces and the mark of a list that it begins with.
 func Lines(text string) string {
-	if !Chinese() {
+	if !Chinese() || os.Getenv("I18N_STRICT") != "" {
 		return text
 	}
 	var translated strings.Builder
