@@ -12,6 +12,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // adapters has the files that users copy, and the runner. All are embedded, so that a vendor folder has them too.
@@ -33,15 +35,17 @@ const (
 // file is the reason.
 func (l Lock) BuildAdapter(ctx context.Context, name, temp string) (path string, err error) {
 	if file := filepath.Join(l.Folder, name); !exists(file) {
-		return "", refuse("there is no file", l.Relative(file))
+		return "", refuse(NoSource, i18n.Sprintf("there is no file %s", l.Relative(file)))
 	}
-	if l, err = l.resolve(); err != nil {
+	l, err = l.resolve()
+	if err != nil {
 		return "", err
 	}
 	env := &buildEnv{Lock: l, temp: temp, asProject: true, overlay: map[string]string{}}
 	files := []string{name}
 	if !declaresMain(filepath.Join(l.Folder, name)) {
-		if files, err = env.withRunner(ctx, name); err != nil {
+		files, err = env.withRunner(ctx, name)
+		if err != nil {
 			return "", err
 		}
 	}
@@ -70,7 +74,8 @@ func (env *buildEnv) withRunner(ctx context.Context, adapter string) (files []st
 	neighbours, err := env.goCommand(ctx, "list", "-e", "-find",
 		`-f={{if eq .Name "main"}}{{join .GoFiles "/"}}/{{join .CgoFiles "/"}}{{end}}`, ".")
 	if refusal := new(Refusal); errors.As(err, &refusal) && missingModule.MatchString(refusal.Compiler) {
-		return nil, refuse("a program in Go needs a go.mod; in", env.Relative(env.Folder)+",", "run `go mod init NAME && go mod tidy`")
+		return nil, refuse(NoModule, i18n.Sprintf("a program in Go needs a go.mod; in %s, run `%s`",
+			env.Relative(env.Folder), "go mod init NAME && go mod tidy"))
 	} else if err != nil {
 		return nil, err
 	}

@@ -9,8 +9,6 @@ import (
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
-
-	"redislocklab/simulations/translate"
 )
 
 // completeAdapter has every call, and no client. The name of the lock says how it behaves.
@@ -100,6 +98,6 @@ func TestAdapterNeedsModule(t *testing.T) {
 	_, err := Lock{Root: root, Folder: dir}.BuildAdapter(t.Context(), "adapter.go", t.TempDir())
 	refusal := new(Refusal)
 	require.ErrorAs(t, err, &refusal)
-	require.Contains(t, refusal.Sentence, "needs a go.mod")
-	require.Contains(t, translate.InChinese(refusal.Sentence), "需要 go.mod")
+	require.Equal(t, NoModule, refusal.Cause)
+	require.Contains(t, refusal.Sentence, "go mod init")
 }

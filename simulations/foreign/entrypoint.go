@@ -2,25 +2,26 @@ package foreign
 
 import (
 	"cmp"
-	"fmt"
 	"go/types"
 	"slices"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
-// wanted says what the package of a lock must have.
-const wanted = "the judge needs New(client redis.UniversalClient, name string), whose result has " +
+// wanted ends a format: it says what the package of a lock must have, and names the manual.
+const wanted = "; the judge needs New(client redis.UniversalClient, name string), whose result has " +
 	"TryLock(context.Context, time.Duration) (bool, error) and Unlock(context.Context) error; " +
-	"or a function Subject() locks.Subject"
+	"or a function Subject() locks.Subject (%s)"
 
 const manual = "simulations/docs/judge-your-lock.md"
 
-// refuseMethods refuses a lock that lacks what is wanted. problem says what it has instead.
-func (p *packages) refuseMethods(problem ...string) error {
+// refuseMethods refuses a lock that lacks what is wanted.
+func (p *packages) refuseMethods(sentence string) error {
 	adapter := ProgramAdapter
 	if p.acceptsClient() {
 		adapter = PackageAdapter
 	}
-	return refuseWithout(adapter, append(problem, wanted, "("+p.manual+")")...)
+	return refuseWithout(adapter, NoEntrypoint, sentence)
 }
 
 // acceptsClient reports whether the lock's package exports a function, a variable or a field for a simulated client.
@@ -67,7 +68,7 @@ func (p *packages) entrypoint(constructor string) (string, error) {
 	name := cmp.Or(constructor, "New")
 	found, ok := p.lock.types.Scope().Lookup(name).(*types.Func)
 	if !ok {
-		return "", p.refuseMethods("package", p.lock.Name, "has no function", name+";")
+		return "", p.refuseMethods(i18n.Sprintf("package %s has no function %s"+wanted, p.lock.Name, name, p.manual))
 	}
 	return name, p.checkConstructor(found, clientTypes(redis), typeOf(locks, "Locker"))
 }
@@ -83,7 +84,7 @@ func typeOf(in *types.Package, name string) types.Type { return in.Scope().Looku
 func checkSubject(f *types.Func, subject types.Type) error {
 	want := types.NewSignatureType(nil, nil, nil, nil, types.NewTuple(types.NewVar(0, nil, "", subject)), false)
 	if !types.Identical(f.Type(), want) {
-		return refuse("Subject is", types.TypeString(f.Type(), packageName)+"; it must be func() locks.Subject")
+		return refuse(NoEntrypoint, i18n.Sprintf("Subject is %s; it must be func() locks.Subject", types.TypeString(f.Type(), packageName)))
 	}
 	return nil
 }
@@ -103,17 +104,18 @@ func (p *packages) checkConstructor(constructor *types.Func, clients []types.Typ
 	if f.TypeParams().Len() > 0 || required != 2 || f.Results().Len() != 1 ||
 		!slices.ContainsFunc(clients, func(client types.Type) bool { return types.AssignableTo(client, f.Params().At(0).Type()) }) ||
 		!types.AssignableTo(types.Typ[types.String], f.Params().At(1).Type()) {
-		return p.refuseMethods(name, "is", types.TypeString(f, packageName)+";")
+		return p.refuseMethods(i18n.Sprintf("%s is %s"+wanted, name, types.TypeString(f, packageName), p.manual))
 	}
 	lock := f.Results().At(0).Type()
-	if method, wrongType := types.MissingMethod(lock, locker.Underlying().(*types.Interface), true); method != nil {
-		problem := "which has no method " + method.Name()
-		if wrongType {
-			problem = "whose method " + method.Name() + " has another type"
-		}
-		return p.refuseMethods(fmt.Sprintf("%s returns %s, %s;", name, types.TypeString(lock, packageName), problem))
+	method, wrongType := types.MissingMethod(lock, locker.Underlying().(*types.Interface), true)
+	result := types.TypeString(lock, packageName)
+	switch {
+	case method == nil:
+		return nil
+	case wrongType:
+		return p.refuseMethods(i18n.Sprintf("%s returns %s, whose method %s has another type"+wanted, name, result, method.Name(), p.manual))
 	}
-	return nil
+	return p.refuseMethods(i18n.Sprintf("%s returns %s, which has no method %s"+wanted, name, result, method.Name(), p.manual))
 }
 
 // packageName qualifies types as code does: "locks.Subject".

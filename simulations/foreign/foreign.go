@@ -5,7 +5,7 @@
 //   - module.go writes the go.mod of the program, with workspace.go and vendor.go.
 //   - packages.go finds the packages of the lock, and refuses those that cannot be judged; type_check.go resolves their names.
 //   - shared.go selects the packages that are compiled only once, such as large libraries.
-//   - other_client.go refuses locks for other Redis clients.
+//   - other_client.go refuses locks for other Redis clients; refusal.go lists all causes of a refusal.
 //   - entrypoint.go finds the function New or Subject.
 //   - state.go finds the package variables that can differ between processes.
 //   - rebuild.go writes a package for one process, with reinit.go, stand_in.go, paths.go and source.go.
@@ -23,8 +23,8 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/sourcecode"
 )
 
@@ -36,22 +36,6 @@ type Lock struct {
 	Files  map[string][]byte // replace the folder's Go files and scripts; nil: use those
 
 	Constructor string // the function that returns a lock; "": New, or Subject; "Buy": a handler of the ticket shop
-}
-
-// Refusal is the error for a lock that cannot be judged.
-type Refusal struct {
-	Sentence string // the reason
-	Compiler string // the full output of the compiler, if that is the reason
-	Adapter  string // with which the lock can be judged: PackageAdapter or ProgramAdapter; "": none helps
-}
-
-func (r *Refusal) Error() string { return r.Sentence }
-
-func refuse(words ...string) error { return &Refusal{Sentence: strings.Join(words, " ")} }
-
-// refuseWithout returns a Refusal that this adapter avoids.
-func refuseWithout(adapter string, words ...string) error {
-	return &Refusal{Sentence: strings.Join(words, " "), Adapter: adapter}
 }
 
 // Program is a lock that was built together with the judge.
@@ -82,21 +66,23 @@ func (l Lock) Build(ctx context.Context, temp string) (Program, error) {
 
 // resolve makes the folders absolute, and checks that the lock's exists.
 func (l Lock) resolve() (_ Lock, err error) {
-	if l.Root, err = filepath.Abs(l.Root); err != nil {
+	l.Root, err = filepath.Abs(l.Root)
+	if err != nil {
 		return l, err
 	}
-	if l.Folder, err = filepath.Abs(l.Folder); err != nil {
+	l.Folder, err = filepath.Abs(l.Folder)
+	if err != nil {
 		return l, err
 	}
 	if target, err := filepath.EvalSymlinks(l.Folder); err == nil {
 		l.Folder = target
 	}
 	if info, err := os.Stat(l.Folder); err != nil {
-		return l, refuse("there is no folder", l.Relative(l.Folder))
+		return l, refuse(NoSource, i18n.Sprintf("there is no folder %s", l.Relative(l.Folder)))
 	} else if !info.IsDir() {
-		return l, refuse(l.Relative(l.Folder), "is a file; LOCK must be the folder of a package")
+		return l, refuse(NoSource, i18n.Sprintf("%s is a file; LOCK must be the folder of a package", l.Relative(l.Folder)))
 	} else if _, err := os.ReadDir(l.Folder); err != nil {
-		return l, refuse(l.Relative(l.Folder), "cannot be read")
+		return l, refuse(NoSource, i18n.Sprintf("%s cannot be read", l.Relative(l.Folder)))
 	}
 	return l, nil
 }

@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // goCommand runs the go command in the lock's folder and returns its output. If the command fails, the error
@@ -94,7 +96,7 @@ func (env *buildEnv) compilerRefusal(output string) error {
 		return env.Relative(path)
 	}))
 	first, _, _ := strings.Cut(output, "\n")
-	return &Refusal{Sentence: first, Compiler: output}
+	return &Refusal{Sentence: first, Compiler: output, Cause: CompilerError}
 }
 
 // downloadRefusal returns a *Refusal if an error of the go command says that it could not download a required module.
@@ -104,7 +106,7 @@ func downloadRefusal(text string) error {
 	if cause == "" || strings.Contains(text, "cannot find module providing") {
 		return nil
 	}
-	return refuse("Go cannot download a module; check the network and GOPROXY:", cause)
+	return refuse(FailedDownload, i18n.Sprintf("Go cannot download a module; check the network and GOPROXY: %s", cause))
 }
 
 var (

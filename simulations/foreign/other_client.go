@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // oldClient matches the import paths of go-redis before version 9, and of the first releases of version 9.
@@ -50,7 +52,7 @@ func isPartOfClient(importPath string) bool {
 // refuseClient returns a *Refusal if the path is that of a Redis client that the simulation cannot replace.
 func refuseClient(path string) error {
 	if name := otherClient(path); name != "" {
-		return refuseWithout(ProgramAdapter, "the lock uses", name, "instead of go-redis v9")
+		return refuseWithout(ProgramAdapter, OtherClient, i18n.Sprintf("the lock uses %s instead of go-redis v9", name))
 	}
 	return nil
 }

@@ -99,7 +99,8 @@ func (l *buildLog) follow(ctx context.Context, stale func(context.Context) []str
 	})
 	return func() {
 		cancel()
-		if reporter.Wait(); reported {
+		reporter.Wait()
+		if reported {
 			report(Progress{})
 		}
 	}

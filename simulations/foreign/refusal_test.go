@@ -10,8 +10,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"redislocklab/simulations/translate"
 )
 
 const (
@@ -70,54 +68,54 @@ func TestRefusals(t *testing.T) {
 		t.Skip("slow")
 	}
 	t.Setenv("GOPROXY", "off")
-	const wanted = "the judge needs New(client redis.UniversalClient, name string), whose result has "
 	for name, test := range map[string]struct {
 		files map[string]string
 		path  string // in the folder
-		want  string // part of the sentence
+		cause Cause
+		names string // what the sentence must name
 	}{
-		"no such folder":           {path: "nowhere", want: "theirs/nowhere"},
-		"a file":                   {path: "lock.go", want: "theirs/lock.go is a file; LOCK must be the folder of a package"},
-		"no Go":                    {files: map[string]string{"lock.go": "", "README.md": "a lock"}, want: "theirs has no Go files; LOCK must be"},
-		"only tests":               {files: map[string]string{"lock.go": "", "lock_test.go": plainLock}, want: "theirs has no Go files except tests"},
-		"a false build constraint": {files: map[string]string{"lock.go": "//go:build never\n\n" + plainLock}, want: "theirs: build constraints exclude all Go files"},
-		"a type error":             {files: editedLock("return l.client.SetNX", "return l.clint.SetNX"), want: "theirs/lock.go:18:11: l.clint undefined"},
-		"a syntax error":           {files: editedLock("import (", "imprt ("), want: "theirs/lock.go:3:1: expected declaration, found imprt"},
-		"no New":                   {files: editedLock("func New(", "func Make("), want: "package lock has no function New; " + wanted},
+		"no such folder":           {path: "nowhere", cause: NoSource, names: "theirs/nowhere"},
+		"a file":                   {path: "lock.go", cause: NoSource, names: "theirs/lock.go"},
+		"no Go":                    {files: map[string]string{"lock.go": "", "README.md": "a lock"}, cause: NoSource, names: "theirs"},
+		"only tests":               {files: map[string]string{"lock.go": "", "lock_test.go": plainLock}, cause: NoSource, names: "theirs"},
+		"a false build constraint": {files: map[string]string{"lock.go": "//go:build never\n\n" + plainLock}, cause: InvalidPackage, names: "theirs: build constraints exclude all Go files"},
+		"a type error":             {files: editedLock("return l.client.SetNX", "return l.clint.SetNX"), cause: CompilerError, names: "theirs/lock.go:18:11: l.clint undefined"},
+		"a syntax error":           {files: editedLock("import (", "imprt ("), cause: CompilerError, names: "theirs/lock.go:3:1: expected declaration, found imprt"},
+		"no New":                   {files: editedLock("func New(", "func Make("), cause: NoEntrypoint, names: "New"},
 		"New with three parameters": {files: editedLock("func New(client redis.UniversalClient, name string)", "func New(client redis.UniversalClient, name string, size int)"),
-			want: "New is func(client redis.UniversalClient, name string, size int) *lock.Lock; " + wanted},
+			cause: NoEntrypoint, names: "func(client redis.UniversalClient, name string, size int) *lock.Lock"},
 		"New for a Redis Cluster": {files: editedLock("New(client redis.UniversalClient, name", "New(client *redis.ClusterClient, name"),
-			want: "New is func(client *redis.ClusterClient, name string) *lock.Lock; " + wanted},
-		"no Unlock":               {files: editedLock("Unlock(ctx context.Context) error", "Release(ctx context.Context) error"), want: "New returns *lock.Lock, which has no method Unlock; " + wanted},
-		"Unlock without a result": {files: editedLock("Unlock(ctx context.Context) error { return", "Unlock(ctx context.Context) { _ ="), want: "New returns *lock.Lock, whose method Unlock has another type; " + wanted},
+			cause: NoEntrypoint, names: "func(client *redis.ClusterClient, name string) *lock.Lock"},
+		"no Unlock":               {files: editedLock("Unlock(ctx context.Context) error", "Release(ctx context.Context) error"), cause: NoEntrypoint, names: "no method Unlock"},
+		"Unlock without a result": {files: editedLock("Unlock(ctx context.Context) error { return", "Unlock(ctx context.Context) { _ ="), cause: NoEntrypoint, names: "Unlock has another type"},
 		"Subject with another result": {files: map[string]string{"subject.go": "package lock\n\nfunc Subject() string { return \"\" }\n"},
-			want: "Subject is func() string; it must be func() locks.Subject"},
+			cause: NoEntrypoint, names: "func() string"},
 		"go-redis v8": {files: editedLock("redis/go-redis/v9", "go-redis/redis/v8"),
-			want: "the lock uses github.com/go-redis/redis/v8 instead of go-redis v9"},
+			cause: OtherClient, names: "github.com/go-redis/redis/v8"},
 		"go-redis v6": {files: editedLock("redis/go-redis/v9", "go-redis/redis"),
-			want: "the lock uses github.com/go-redis/redis instead of go-redis v9"},
+			cause: OtherClient, names: "github.com/go-redis/redis "},
 		"redigo": {files: map[string]string{"lock.go": "package lock\n\nimport \"github.com/gomodule/redigo/redis\"\n\nfunc New(conn redis.Conn) {}\n"},
-			want: "the lock uses redigo instead of go-redis v9"},
+			cause: OtherClient, names: "redigo"},
 		"go-redis v8 in another package": {files: map[string]string{
 			"go.mod":     "module shop\n\ngo 1.26.0\n\nrequire github.com/go-redis/redis/v8 v8.0.0\n\nreplace github.com/go-redis/redis/v8 => ./old\n",
 			"old/go.mod": "module github.com/go-redis/redis/v8\n", "old/redis.go": "package redis\n\ntype Client struct{}\n",
 			"store/store.go": "package store\n\nimport \"github.com/go-redis/redis/v8\"\n\ntype Client = redis.Client\n",
 			"lock.go":        "package lock\n\nimport \"shop/store\"\n\nfunc New(client *store.Client, name string) {}\n"},
-			want: "the lock uses github.com/go-redis/redis/v8 instead"},
-		"several packages": {files: map[string]string{"other.go": "package other\n"}, want: "theirs: found packages lock (lock.go) and other (other.go)"},
-		"a program":        {files: editedLock("package lock", "package main"), want: "theirs is a package main, which cannot be imported"},
-		"cgo":              {files: map[string]string{"c.go": "package lock\n\nimport \"C\"\n"}, want: "theirs uses cgo"},
+			cause: OtherClient, names: "github.com/go-redis/redis/v8"},
+		"several packages": {files: map[string]string{"other.go": "package other\n"}, cause: InvalidPackage, names: "theirs: found packages lock (lock.go) and other (other.go)"},
+		"a program":        {files: editedLock("package lock", "package main"), cause: NotRebuildable, names: "package main"},
+		"cgo":              {files: map[string]string{"c.go": "package lock\n\nimport \"C\"\n"}, cause: NotRebuildable, names: "cgo"},
 		"an import cycle": {files: map[string]string{"go.mod": "module circle\n\ngo 1.26.0\n", "in/in.go": "package in\n\nimport _ \"circle\"\n",
-			"more.go": "package lock\n\nimport _ \"circle/in\"\n"}, want: "import cycle not allowed"},
+			"more.go": "package lock\n\nimport _ \"circle/in\"\n"}, cause: InvalidPackage, names: "import cycle not allowed"},
 		"an error in an import of a shared package": {files: map[string]string{"go.mod": "module shop\n\ngo 1.26.0\n",
 			"more.go": "package lock\n\nimport _ \"shop/flags\"\n", "flags/flags.go": "package flags\n\nimport _ \"expvar\"\nimport _ \"shop/old\"\n",
-			"old/old.go": "package old\n\nvar _ = removed\n"}, want: "theirs/old/old.go:3:9: undefined: removed"},
-		"a missing module":        {files: map[string]string{"more.go": "package lock\n\nimport _ \"example.com/none/such\"\n"}, want: "theirs/more.go:3:8: cannot find module providing package example.com/none/such"},
-		"a missing package":       {files: map[string]string{"more.go": "package lock\n\nimport _ \"nonesuch\"\n"}, want: "theirs/more.go:3:8: package nonesuch is not in std"},
-		"an internal package":     {files: map[string]string{"more.go": "package lock\n\nimport _ \"github.com/redis/go-redis/v9/internal\"\n"}, want: "theirs/more.go:3:8: use of internal package"},
-		"a type error with a URL": {files: map[string]string{"more.go": "package lock\n\nvar _ int = \"reading file://x\"\n"}, want: "theirs/more.go:3:13: cannot use"},
-		"a newer Go":              {files: map[string]string{"go.mod": "module newer\n\ngo 1.99\n"}, want: "the lock needs Go 1.99, but this is go1."},
-		"an invalid go.mod":       {files: map[string]string{"go.mod": "modul x\n"}, want: "theirs/go.mod:1: unknown directive: modul"},
+			"old/old.go": "package old\n\nvar _ = removed\n"}, cause: CompilerError, names: "theirs/old/old.go:3:9: undefined: removed"},
+		"a missing module":        {files: map[string]string{"more.go": "package lock\n\nimport _ \"example.com/none/such\"\n"}, cause: CompilerError, names: "theirs/more.go:3:8: cannot find module providing package example.com/none/such"},
+		"a missing package":       {files: map[string]string{"more.go": "package lock\n\nimport _ \"nonesuch\"\n"}, cause: CompilerError, names: "theirs/more.go:3:8: package nonesuch is not in std"},
+		"an internal package":     {files: map[string]string{"more.go": "package lock\n\nimport _ \"github.com/redis/go-redis/v9/internal\"\n"}, cause: CompilerError, names: "theirs/more.go:3:8: use of internal package"},
+		"a type error with a URL": {files: map[string]string{"more.go": "package lock\n\nvar _ int = \"reading file://x\"\n"}, cause: CompilerError, names: "theirs/more.go:3:13: cannot use"},
+		"a newer Go":              {files: map[string]string{"go.mod": "module newer\n\ngo 1.99\n"}, cause: NewerGo, names: "Go 1.99"},
+		"an invalid go.mod":       {files: map[string]string{"go.mod": "modul x\n"}, cause: CompilerError, names: "theirs/go.mod:1: unknown directive: modul"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := lockFolder(t, test.files)
@@ -125,11 +123,10 @@ func TestRefusals(t *testing.T) {
 			_, err := lock.Build(t.Context(), t.TempDir())
 			refusal := new(Refusal)
 			require.ErrorAs(t, err, &refusal)
-			require.Contains(t, refusal.Sentence, test.want)
+			require.Equal(t, test.cause, refusal.Cause, refusal.Sentence)
+			require.Equal(t, test.cause == CompilerError, refusal.Compiler != "")
+			require.Contains(t, refusal.Sentence, test.names)
 			require.NotContains(t, refusal.Sentence, "\n", "one sentence")
-			if refusal.Compiler == "" && !strings.Contains(refusal.Sentence, "theirs: ") { // not a message of Go
-				require.NotEqual(t, refusal.Sentence, translate.InChinese(refusal.Sentence), "missing in chinese.go")
-			}
 		})
 	}
 }
@@ -151,7 +148,7 @@ func TestFailedDownloadIsNoCompilerError(t *testing.T) {
 			refusal := new(Refusal)
 			require.ErrorAs(t, err, &refusal)
 			require.Empty(t, refusal.Compiler, proxy)
-			require.Contains(t, translate.InChinese(refusal.Sentence), "无法下载模块", proxy)
+			require.Equal(t, FailedDownload, refusal.Cause, proxy)
 		}
 	}
 }

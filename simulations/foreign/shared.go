@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // largeSize is the size of the source code, with that of its imports, from which a library is compiled only once. Libraries
@@ -95,14 +97,14 @@ func (env *buildEnv) isBetterShared(p *listedPackage, sizes map[string]int64) bo
 	return size >= largeSize || len(p.SFiles) > 0 // assembly may name the path of its package
 }
 
-// obstacle returns what prevents a copy of the package: "cgo", "assembly" or "". The assembler needs a real folder, and
-// the judge creates none in the lab.
+// obstacle returns the name of what prevents a copy of the package, cgo or assembly, or "". The assembler needs a real
+// folder, and the judge creates none in the lab.
 func (env *buildEnv) obstacle(p *listedPackage) string {
 	switch {
 	case len(p.CgoFiles) > 0:
 		return "cgo"
 	case len(p.SFiles) > 0 && env.module == "":
-		return "assembly"
+		return i18n.Text("assembly")
 	}
 	return ""
 }

@@ -27,7 +27,8 @@ func BuildTogether(ctx context.Context, temp string, locks []Lock) ([]Program, e
 			continue
 		}
 		if judge == nil {
-			if judge, err = env.judgePackages(ctx); err != nil {
+			judge, err = env.judgePackages(ctx)
+			if err != nil {
 				return nil, err
 			}
 		}

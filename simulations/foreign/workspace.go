@@ -56,7 +56,8 @@ func (env *buildEnv) findWorkspace(ctx context.Context, home string) (workspace,
 		}
 		w.edits, w.sums = append(w.edits, module.replacements(folder)...), append(w.sums, filepath.Join(folder, "go.sum"))
 		name := module.Module.Path
-		if members = append(members, "-replace="+name+"="+folder); folder != home {
+		members = append(members, "-replace="+name+"="+folder)
+		if folder != home {
 			members = append(members, "-require="+name+"@"+firstVersion(name))
 		}
 	}

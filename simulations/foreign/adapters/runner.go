@@ -124,7 +124,8 @@ func (h *labHolder) create(name string) (string, error) {
 		h.endWait()
 	}
 	h.acquired = false
-	if h.labLock = newLabLock(name); h.Try == nil || h.Unlock == nil {
+	h.labLock = newLabLock(name)
+	if h.Try == nil || h.Unlock == nil {
 		return "", errors.New("newLabLock must set Try and Unlock")
 	}
 	result := "ok"

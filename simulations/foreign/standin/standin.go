@@ -40,7 +40,8 @@ func End[F any](name string, end F) F {
 
 // address returns " to " and the address in the options of a client, or "".
 func address(options reflect.Value) string {
-	if options = reflect.Indirect(options); options.Kind() != reflect.Struct {
+	options = reflect.Indirect(options)
+	if options.Kind() != reflect.Struct {
 		return ""
 	}
 	for _, name := range []string{"Addr", "Addrs", "SentinelAddrs"} {

@@ -84,7 +84,8 @@ func (w *watcher) check(now sight) (line string) {
 		w.last, w.idle = now, 0
 		return ""
 	}
-	if w.idle++; !now.idle {
+	w.idle++
+	if !now.idle {
 		w.idle = 0
 	}
 	switch {
