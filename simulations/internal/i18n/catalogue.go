@@ -30,10 +30,14 @@ var Catalogue = sync.OnceValue(func() map[string]string {
 
 type entry struct{ message, translation string }
 
-// parse reads the simplest form of a gettext catalogue: comments, and a line "msgstr" after each line "msgid".
+// inContext returns the key of a message that has a context, as gettext does.
+func inContext(context, message string) string { return context + "\x04" + message }
+
+// parse reads the simplest form of a gettext catalogue: comments, and lines "msgid", each with a line "msgstr" after it
+// and perhaps a line "msgctxt" before it.
 func parse(text string) ([]entry, error) {
 	var entries []entry
-	next := "msgid"
+	next, prefix := "msgid", ""
 	for i, line := range strings.Split(strings.TrimPrefix(text, "\ufeff"), "\n") {
 		line = strings.TrimSpace(line)
 		if line == "" || strings.HasPrefix(line, "#") {
@@ -42,11 +46,13 @@ func parse(text string) ([]entry, error) {
 		keyword, quoted, _ := strings.Cut(line, " ")
 		value, err := strconv.Unquote(quoted)
 		switch {
+		case keyword == "msgctxt" && next == "msgid" && err == nil:
+			prefix = inContext(value, "")
 		case keyword != next || err != nil:
 			return nil, fmt.Errorf("line %d: want %s and a text in quotes", i+1, next)
 		case keyword == "msgid":
-			entries = append(entries, entry{message: value})
-			next = "msgstr"
+			entries = append(entries, entry{message: prefix + value})
+			next, prefix = "msgstr", ""
 		default:
 			entries[len(entries)-1].translation = value
 			next = "msgid"

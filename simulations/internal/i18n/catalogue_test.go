@@ -78,7 +78,10 @@ func TestParse(t *testing.T) {
 	entries, err := parse("\ufeff# judge\r\n\r\nmsgid \"a \\\"lock\\\"\"\r\nmsgstr \"锁\"\r\n")
 	require.NoError(t, err)
 	require.Equal(t, []entry{{`a "lock"`, "锁"}}, entries)
-	for _, text := range []string{`msgstr "a"`, "msgid \"a\"\nmsgid \"b\"", "msgid a"} {
+	entries, err = parse("msgctxt \"offered\"\nmsgid \"no\"\nmsgstr \"不支持\"\nmsgid \"no\"\nmsgstr \"无\"")
+	require.NoError(t, err)
+	require.Equal(t, []entry{{inContext("offered", "no"), "不支持"}, {"no", "无"}}, entries)
+	for _, text := range []string{`msgstr "a"`, "msgid \"a\"\nmsgctxt \"b\"", "msgid \"a\"\nmsgid \"b\"", "msgid a"} {
 		_, err := parse(text)
 		require.Error(t, err, text)
 	}

@@ -6,6 +6,7 @@
 package i18n
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"sync/atomic"
@@ -30,6 +31,15 @@ func Language() string {
 
 // Text returns a message in the language of the output.
 func Text(message string) string { return Lookup(message) }
+
+// TextIn is Text for a message whose translation depends on its context, such as "yes". The catalogue has a line
+// "msgctxt" before it. The context must be a constant, too.
+func TextIn(context, message string) string {
+	if !Chinese() {
+		return message
+	}
+	return cmp.Or(Catalogue()[inContext(context, message)], message)
+}
 
 // Sprintf is fmt.Sprintf with a translated format.
 func Sprintf(format string, args ...any) string {

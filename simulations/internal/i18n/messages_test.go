@@ -47,7 +47,7 @@ func messagesInSource(t *testing.T) map[string]string {
 	return messages
 }
 
-// messageArguments returns the first argument of each call that takes a message.
+// messageArguments returns an expression for the key in the catalogue of each call that takes a message.
 func messageArguments(files []*ast.File) (arguments []ast.Expr) {
 	for _, file := range files {
 		for node := range ast.Preorder(file) {
@@ -56,12 +56,18 @@ func messageArguments(files []*ast.File) (arguments []ast.Expr) {
 				continue
 			}
 			function, ok := call.Fun.(*ast.SelectorExpr)
-			if !ok || !slices.Contains([]string{"Text", "Sprintf", "Errorf", "Error", "Mark"}, function.Sel.Name) {
+			if !ok || !slices.Contains([]string{"Text", "TextIn", "Sprintf", "Errorf", "Error", "Mark"}, function.Sel.Name) {
 				continue
 			}
-			if name, ok := function.X.(*ast.Ident); ok && name.Name == "i18n" {
-				arguments = append(arguments, call.Args[0])
+			if name, ok := function.X.(*ast.Ident); !ok || name.Name != "i18n" {
+				continue
 			}
+			argument := call.Args[0]
+			if function.Sel.Name == "TextIn" {
+				separator := &ast.BasicLit{Value: strconv.Quote(inContext("", ""))}
+				argument = &ast.BinaryExpr{X: &ast.BinaryExpr{X: argument, Y: separator}, Y: call.Args[1]}
+			}
+			arguments = append(arguments, argument)
 		}
 	}
 	return arguments
