@@ -18,15 +18,41 @@ import (
 	"redislocklab/simulations/userlock"
 )
 
-// parseExploration reads a lock and the bounds of an exploration: args are STAGE, ACTORS, EXPIRIES and
-// FAULTS. Missing bounds have their defaults.
-func parseExploration(args ...string) (locks.Subject, explorer.Bounds, error) {
-	args = append(args, make([]string, max(0, 4-len(args)))...)
-	if args[0] == "" {
+// arguments has the arguments of a command as they were typed. One that was not given is "".
+type arguments struct {
+	number string // of a stage or an exercise
+	stage  string // a lock of the lab
+	lock   string // a lock of the user: its folder, or a value of commands.Program or commands.Java
+	run    string // a race or a schedule
+
+	race, schedule, moves                      string
+	actors, expiries, faults, promises, sample string
+	handler, situation                         string
+	show, hint, format, rules                  string
+}
+
+// nameArguments returns the values of a command's arguments, which are in the order of its table entry.
+func nameArguments(c commands.Command, values []string) (a arguments) {
+	fields := map[commands.Arg]*string{
+		"%": &a.number, "STAGE": &a.stage, "LOCK PROGRAM JAVA_LOCK JAVA_CP": &a.lock, "RACE SCHEDULE": &a.run,
+		"RACE": &a.race, "SCHEDULE": &a.schedule, "MOVES": &a.moves,
+		"ACTORS": &a.actors, "EXPIRIES": &a.expiries, "FAULTS": &a.faults, "PROMISES": &a.promises, "SAMPLE": &a.sample,
+		"HANDLER": &a.handler, "CASE": &a.situation,
+		"SHOW": &a.show, "N": &a.hint, "FORMAT": &a.format, "RULES": &a.rules,
+	}
+	for i, name := range c.Args {
+		*fields[name] = values[i]
+	}
+	return a
+}
+
+// parseExploration reads a lock of the lab and the bounds of an exploration. Missing bounds have their defaults.
+func parseExploration(args arguments) (locks.Subject, explorer.Bounds, error) {
+	if args.stage == "" {
 		return locks.Subject{}, explorer.Bounds{}, errors.New("STAGE is missing: STAGE=2 is stage 2")
 	}
-	subject, err := simulations.FindSubject(args[0], subjects())
-	bounds, noBounds := parseBounds(args[1], args[2], args[3])
+	subject, err := simulations.FindSubject(args.stage, subjects())
+	bounds, noBounds := parseBounds(args.actors, args.expiries, args.faults)
 	return subject, bounds, errors.Join(err, noBounds)
 }
 
@@ -61,16 +87,17 @@ func parsePromises(text string) (promises []judge.Invariant, err error) {
 	return promises, nil
 }
 
-// parseLock reads the lock to judge: its folder, ACTORS, EXPIRIES, FAULTS and PROMISES. By default, it has
-// one fault, and a limit for the number of its interleavings.
-func parseLock(folder, actors, expiries, faults, promises string) (lock userlock.Lock, err error) {
-	if folder == "" && os.Getenv("JAVA_CP") != "" {
+// parseLock reads a lock of the user, with its bounds and promises. By default, it has one fault, and a limit for the
+// number of its interleavings.
+func parseLock(args arguments) (lock userlock.Lock, err error) {
+	if args.lock == "" && os.Getenv("JAVA_CP") != "" {
 		return lock, errors.New("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
 	}
-	if folder == "" {
+	if args.lock == "" {
 		return lock, errors.New("LOCK is missing: " + commands.MakeExample("judge"))
 	}
-	if folder, err = expandHome(folder); err != nil {
+	folder, err := expandHome(args.lock)
+	if err != nil {
 		return lock, err
 	}
 	if program, found := commands.CutProgram(folder); found {
@@ -79,13 +106,14 @@ func parseLock(folder, actors, expiries, faults, promises string) (lock userlock
 		lock.Folder = folder
 	}
 	byDefault := userlock.DefaultBounds()
-	if lock.Bounds, err = parseBounds(actors, expiries, cmp.Or(faults, strconv.Itoa(byDefault.Faults))); err != nil {
+	lock.Bounds, err = parseBounds(args.actors, args.expiries, cmp.Or(args.faults, strconv.Itoa(byDefault.Faults)))
+	if err != nil {
 		return lock, err
 	}
-	if actors+expiries == "" {
+	if args.actors+args.expiries == "" {
 		lock.Bounds.MaxCommands = byDefault.MaxCommands
 	}
-	lock.Bounds.Check, err = parsePromises(promises)
+	lock.Bounds.Check, err = parsePromises(args.promises)
 	return lock, err
 }
 

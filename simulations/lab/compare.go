@@ -22,8 +22,8 @@ import (
 
 // compare prints the changes from the reader's files to those of a correct answer, without comments: args
 // are the number of the exercise.
-func (l *Lab) compare(args []string) error {
-	e, err := workshop.Find(args[0])
+func (l *Lab) compare(args arguments) error {
+	e, err := workshop.Find(args.number)
 	if err != nil {
 		return err
 	}

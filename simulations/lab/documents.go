@@ -16,9 +16,9 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-func (l *Lab) updateDocs([]string) error { return l.asMake().documents().Update() }
+func (l *Lab) updateDocs(arguments) error { return l.asMake().documents().Update() }
 
-func (l *Lab) checkDocs([]string) error { return l.asMake().documents().Check() }
+func (l *Lab) checkDocs(arguments) error { return l.asMake().documents().Check() }
 
 // asMake makes the documents independent of how and where the program was started.
 func (l *Lab) asMake() *Lab {
@@ -64,7 +64,7 @@ func (l *Lab) exerciseStart(args []string) (string, error) {
 
 // judgeOutput is what make judge prints: args are the folder of the lock.
 func (l *Lab) judgeOutput(args []string) (string, error) {
-	lock, err := parseLock(args[0], "", "", "", "")
+	lock, err := parseLock(arguments{lock: args[0]})
 	if err != nil {
 		return "", err
 	}
@@ -74,7 +74,7 @@ func (l *Lab) judgeOutput(args []string) (string, error) {
 
 // exploration is what make explore prints, with a picture.
 func (l *Lab) exploration(g *docgen.Generator, lock string) (string, error) {
-	subject, bounds, err := parseExploration(lock)
+	subject, bounds, err := parseExploration(arguments{stage: lock})
 	if err != nil {
 		return "", err
 	}
@@ -85,7 +85,7 @@ func (l *Lab) exploration(g *docgen.Generator, lock string) (string, error) {
 // explorationSummary has the result of an exploration that must hold, and the command that repeats it: args are
 // the lock and the number of processes, expiries and faults.
 func (l *Lab) explorationSummary(args []string) (string, error) {
-	subject, bounds, err := parseExploration(args...)
+	subject, bounds, err := parseExploration(arguments{stage: args[0], actors: args[1], expiries: args[2], faults: args[3]})
 	if err != nil {
 		return "", err
 	}

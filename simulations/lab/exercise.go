@@ -13,13 +13,13 @@ import (
 
 // exercise judges the reader's code: args are the number of the exercise, and a race or a schedule if only
 // that is to run.
-func (l *Lab) exercise(args []string) error {
-	e, err := workshop.Find(args[0])
+func (l *Lab) exercise(args arguments) error {
+	e, err := workshop.Find(args.number)
 	if err != nil {
 		return err
 	}
 	var request workshop.Request
-	if run := args[1]; commands.IsSchedule(run) {
+	if run := args.run; commands.IsSchedule(run) {
 		request.Schedule = run
 	} else {
 		request.Race = run

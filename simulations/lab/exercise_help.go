@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
@@ -17,8 +18,8 @@ import (
 )
 
 // hint prints one hint: args are the number of the exercise, and of the hint; "" is the first.
-func (l *Lab) hint(args []string) error {
-	e, err := workshop.Find(args[0])
+func (l *Lab) hint(args arguments) error {
+	e, err := workshop.Find(args.number)
 	if err != nil {
 		return err
 	}
@@ -26,7 +27,7 @@ func (l *Lab) hint(args []string) error {
 	if err != nil {
 		return err
 	}
-	n, err := parseNumber("N", args[1], 1, 1, len(hints))
+	n, err := parseNumber("N", args.hint, 1, 1, len(hints))
 	if err != nil {
 		return err
 	}
@@ -38,7 +39,7 @@ func (l *Lab) hint(args []string) error {
 }
 
 // progress judges every exercise, and prints a line for each.
-func (l *Lab) progress([]string) error {
+func (l *Lab) progress(arguments) error {
 	ctx, stop := interruptible()
 	defer stop()
 	next, nextOptional := "", ""
@@ -47,7 +48,7 @@ func (l *Lab) progress([]string) error {
 		userlock.Judged
 		error
 	}
-	showBusy := func() { l.showProgress("building and testing your locks …") }
+	showBusy := func() { l.showBusy(i18n.Text("building and testing your locks")) }
 	showBusy()
 	together := l.buildExercises(ctx, func(e workshop.Exercise) []userlock.Files {
 		files, _ := e.ReaderFiles(l.Root) // Run returns the error
@@ -107,8 +108,8 @@ func failedStep(j userlock.Judged) string {
 }
 
 // reset restores the starter of an exercise and keeps the reader's files under other names: args are its number.
-func (l *Lab) reset(args []string) error {
-	e, err := workshop.Find(args[0])
+func (l *Lab) reset(args arguments) error {
+	e, err := workshop.Find(args.number)
 	if err != nil {
 		return err
 	}

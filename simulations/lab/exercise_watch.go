@@ -14,10 +14,10 @@ import (
 )
 
 // watch judges an exercise now and after every change of its files, until Ctrl-C: args are its number.
-func (l *Lab) watch(args []string) error {
+func (l *Lab) watch(args arguments) error {
 	ctx, stop := interruptible()
 	defer stop()
-	return l.watchUntil(ctx, args[0])
+	return l.watchUntil(ctx, args.number)
 }
 
 func (l *Lab) watchUntil(ctx context.Context, number string) error {

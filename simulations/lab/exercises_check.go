@@ -14,7 +14,7 @@ import (
 
 // checkExercises returns an error unless every starter fails in the race that its exercise is about, and in
 // nothing before, and every answer passes. It ignores what a reader has written.
-func (l *Lab) checkExercises([]string) error {
+func (l *Lab) checkExercises(arguments) error {
 	ctx, stop := interruptible()
 	defer stop()
 	together := l.buildExercises(ctx, func(e workshop.Exercise) []userlock.Files {

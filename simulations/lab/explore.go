@@ -11,6 +11,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
@@ -20,13 +21,13 @@ import (
 
 // explore tries every interleaving within bounds, or random ones for some time: args are the lock, the
 // number of processes, expiries and faults, and the time.
-func (l *Lab) explore(args []string) error {
-	subject, bounds, err := parseExploration(args[:4]...)
+func (l *Lab) explore(args arguments) error {
+	subject, bounds, err := parseExploration(args)
 	if err != nil {
 		return err
 	}
-	if args[4] != "" {
-		return l.sample(subject, bounds, args[4])
+	if args.sample != "" {
+		return l.sample(subject, bounds, args.sample)
 	}
 	fmt.Fprintf(l.Out, "%s: %s.\n\n%s", subject.Name, bounds, warnOfDuration(subject, bounds))
 	result := explorer.ExploreWhile(l.T, subject, bounds, l.untilInterrupted(time.Now()))
@@ -124,8 +125,8 @@ func (l *Lab) untilInterrupted(start time.Time) func(verdict.Report) bool {
 	return func(soFar verdict.Report) bool {
 		if l.Progress != nil && time.Since(start) > time.Second {
 			rate := float64(soFar.States) / time.Since(start).Seconds()
-			l.showProgress("%s schedules, %s states, %s states/s",
-				drawing.Thousands(soFar.Schedules), drawing.Thousands(soFar.States), drawing.Thousands(int(rate)))
+			l.showProgress(i18n.Sprintf("%s schedules, %s states, %s states/s",
+				drawing.Thousands(soFar.Schedules), drawing.Thousands(soFar.States), drawing.Thousands(int(rate))))
 		}
 		return ctx.Err() == nil
 	}

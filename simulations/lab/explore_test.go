@@ -53,7 +53,7 @@ func TestWarnOfDuration(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
-	subject, bounds, err := parseExploration("quorum")
+	subject, bounds, err := parseExploration(arguments{stage: "quorum"})
 	require.NoError(t, err)
 	require.Contains(t, warnOfDuration(subject, bounds), "make explore STAGE=quorum EXPIRIES=0\n")
 	require.NotContains(t, newLab(t).run(nil, "explore", "quorum", "2", "0"), "at once")
@@ -73,7 +73,7 @@ func TestErrorShortensALongSchedule(t *testing.T) {
 }
 
 func TestExplorationCanBeStopped(t *testing.T) {
-	subject, bounds, err := parseExploration("5", "3", "2", "2")
+	subject, bounds, err := parseExploration(arguments{stage: "5", actors: "3", expiries: "2", faults: "2"})
 	require.NoError(t, err)
 	report := explorer.ExploreWhile(t, subject, bounds, func(soFar verdict.Report) bool {
 		require.Equal(t, verdict.Stopped, soFar.Verdict)

@@ -9,11 +9,13 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
 )
 
 // otherPromises lists what the lock does not promise.
@@ -88,6 +90,17 @@ func actorsArgument(b explorer.Bounds, schedule string) string {
 	}
 	return strconv.Itoa(b.Actors)
 }
+
+// countSchedules returns "1 schedule" or "2,568 schedules".
+func countSchedules(n int) string {
+	if n == 1 {
+		return i18n.Text("1 schedule")
+	}
+	return i18n.Sprintf("%s schedules", drawing.Thousands(n))
+}
+
+// verdictColumn returns a verdict with the spaces before the text that follows it in a list.
+func verdictColumn(v verdict.Verdict) string { return drawing.Pad(7, v.Word()) + " " }
 
 func plural(n int, what string) string {
 	if n == 1 {

@@ -14,7 +14,7 @@ import (
 const maxStates = 100_000
 
 // growth prints, as a Markdown table, the number of schedules and states by processes and faults, with one expiry.
-func (l *Lab) growth([]string) error {
+func (l *Lab) growth(arguments) error {
 	fmt.Fprintln(l.Out, "| stage | processes | no fault | one fault | two faults |\n|---|---|---|---|---|")
 	for _, subject := range simulations.Stages()[2:] {
 		for actors := 2; actors <= 4; actors++ {

@@ -18,8 +18,8 @@ const notJudged exitStatus = 2
 // promises, the format of the result ("json", or "" for text), and which rules the text lists: "all", or "" for
 // those that every lock should keep. Whatever prevents a verdict is part of the result, so that a program finds
 // it there.
-func (l *Lab) judge(args []string) error {
-	format, rules := args[5], args[6]
+func (l *Lab) judge(args arguments) error {
+	format, rules := args.format, args.rules
 	if format != "" && format != "json" {
 		fmt.Fprintf(l.Out, "FORMAT=%.20s is unknown: use FORMAT=json, or no FORMAT for text\n", format)
 		return notJudged
@@ -31,7 +31,7 @@ func (l *Lab) judge(args []string) error {
 	if format == "json" {
 		translate.Use("") // programs read it
 	}
-	lock, err := parseLock(args[0], args[1], args[2], args[3], args[4])
+	lock, err := parseLock(args)
 	if err == nil {
 		err = l.findSource(commands.AnySource)
 	}

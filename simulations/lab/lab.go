@@ -19,6 +19,7 @@ import (
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/waiters"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
@@ -53,8 +54,8 @@ type Lab struct {
 	built         *userlock.Together        // locks that a test has built in advance; else nil
 }
 
-// run has the function of each command. It gets all arguments; one that was not given is "".
-var run = map[string]func(l *Lab, args []string) error{
+// run has the function of each command.
+var run = map[string]func(l *Lab, args arguments) error{
 	"lesson": (*Lab).lesson,
 	"diff":   (*Lab).diff,
 	"shop":   (*Lab).shop,
@@ -113,7 +114,7 @@ func (l *Lab) Run(args []string, colours markdown.Colours) error {
 	}
 	defer l.limitTime(command)()
 	l.prepareScreen(command)
-	err = run[command.Name](l, values)
+	err = run[command.Name](l, nameArguments(command, values))
 	if l.progressShown {
 		l.showProgress("")
 	}
@@ -178,7 +179,7 @@ func (l *Lab) playRace(race, subject string) (report.Run, error) {
 		return report.Run{}, err
 	}
 	if l.redis != nil && l.redis.CanPlay(scenario, s) == nil {
-		l.showProgress("%s on %s …", race, s.Name)
+		l.showBusy(i18n.Sprintf("%s on %s", race, s.Name))
 		defer l.showProgress("")
 		played, err := realredis.Play(l.T, scenario, s, realredis.Lease(scenario), *l.redis)
 		return report.OfRace(scenario, s, played), err

@@ -150,6 +150,7 @@ func TestEveryCommandHasAFunction(t *testing.T) {
 		if c.Name != "" {
 			names[c.Name] = true
 			require.Contains(t, run, c.Name)
+			require.NotPanics(t, func() { nameArguments(c, make([]string, len(c.Args))) }, c.Name)
 		}
 	}
 	require.Len(t, run, len(names))

@@ -38,8 +38,8 @@ var section = regexp.MustCompile(`(?m)^##+ `)
 
 // lesson prints the README of a stage with new runs of its races: args are the stage, and "change" for the
 // solution only or "more" for the optional part. Stage 0 has no lock: it shows why one is needed.
-func (l *Lab) lesson(args []string) error {
-	stage, show := args[0], args[1]
+func (l *Lab) lesson(args arguments) error {
+	stage, show := args.number, args.show
 	if stage == "0" {
 		return l.printLesson("simulations/docs", whyALock, show)
 	}
@@ -115,7 +115,7 @@ var beyondPages = []string{"fencing.md", "quorum.md", "redis-configuration.md"}
 const beyondPart = "<!-- beyond -->\n"
 
 // beyond prints these pages.
-func (l *Lab) beyond([]string) error {
+func (l *Lab) beyond(arguments) error {
 	for i, page := range beyondPages {
 		text, err := l.documents().Page(filepath.Join("simulations", "docs", page), l.Language)
 		if err != nil {

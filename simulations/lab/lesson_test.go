@@ -119,7 +119,7 @@ func (l testLab) readLesson(stage, typed string) string {
 	l.out.Reset()
 	l.pager = &terminal.Pager{Out: l.out, In: bufio.NewReader(strings.NewReader(typed)), Columns: 80, Rows: 24, Prompt: prompt}
 	l.Out = l.pager
-	require.NoError(l.T, l.lesson([]string{stage, ""}))
+	require.NoError(l.T, l.lesson(arguments{number: stage}))
 	return l.out.String()
 }
 

@@ -19,10 +19,10 @@ import (
 
 // matrix prints the verdict of every race, and of every interleaving, on every stage and the locks beyond, or on
 // one lock: args are its name. It fails if a verdict is not the expected one.
-func (l *Lab) matrix(args []string) error {
+func (l *Lab) matrix(args arguments) error {
 	m := &matrix{lab: l, columns: beyond.Columns()}
-	if args[0] != "" {
-		lock, err := simulations.FindSubject(args[0], subjects())
+	if args.stage != "" {
+		lock, err := simulations.FindSubject(args.stage, subjects())
 		if err != nil {
 			return err
 		}

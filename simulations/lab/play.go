@@ -19,15 +19,14 @@ import (
 	"redislocklab/simulations/translate"
 )
 
-// play starts the game on a lock, and continues with the next locks: args are the lock, the moves ("": they
-// are typed), the number of processes, expiries and faults, and the promises.
-func (l *Lab) play(args []string) error {
-	stage, moves, actors, expiries, faults, promises := args[0], args[1], args[2], args[3], args[4], args[5]
-	subject, bounds, err := parseExploration(cmp.Or(stage, "1"), actors, expiries, cmp.Or(faults, "1"))
+// play starts the game on a lock, and continues with the next locks. Without MOVES, the player types them.
+func (l *Lab) play(args arguments) error {
+	args.stage, args.faults = cmp.Or(args.stage, "1"), cmp.Or(args.faults, "1")
+	subject, bounds, err := parseExploration(args)
 	if err != nil {
 		return err
 	}
-	if bounds.Check, err = parsePromises(promises); err != nil {
+	if bounds.Check, err = parsePromises(args.promises); err != nil {
 		return err
 	}
 	levels := slices.Concat(simulations.Stages(), articles.Subjects())
@@ -38,12 +37,12 @@ func (l *Lab) play(args []string) error {
 	}
 	g := &game.Game{
 		T: l.T, Levels: levels, Bounds: bounds,
-		In: l.moves(moves), Out: l.colours.Writer(l.Out), Terminal: l.interactive() && moves == "",
+		In: l.moves(args.moves), Out: l.colours.Writer(l.Out), Terminal: l.interactive() && args.moves == "",
 		DescribeReplay: func(s locks.Subject, schedule string, promises []judge.Invariant) string {
 			return replayAndPicture(s, bounds, schedule, promises)
 		},
 	}
-	return l.endGame(g.Play(), moves)
+	return l.endGame(g.Play(), args.moves)
 }
 
 // endGame returns the exit status of a game with these moves. It explains the message that make prints for it,
@@ -59,17 +58,16 @@ func (l *Lab) endGame(end game.End, moves string) error {
 	return exitStatus(end)
 }
 
-// playLock starts the game on the lock in a folder: args are the folder, and then those of play.
-func (l *Lab) playLock(args []string) error {
-	folder, moves, actors, expiries, faults, promises := args[0], args[1], args[2], args[3], args[4], args[5]
-	lock, err := parseLock(folder, actors, expiries, faults, promises)
+// playLock starts the game on a lock of the user.
+func (l *Lab) playLock(args arguments) error {
+	lock, err := parseLock(args)
 	if err != nil {
 		return err
 	}
 	lock.Dir, lock.Together = l.Dir, l.built
 	ctx, stop := interruptible()
 	defer stop()
-	end, judged, err := lock.Play(l.showingBuilds(ctx), l.Root, l.moves(moves), l.colours.Writer(l.Out), l.interactive() && moves == "")
+	end, judged, err := lock.Play(l.showingBuilds(ctx), l.Root, l.moves(args.moves), l.colours.Writer(l.Out), l.interactive() && args.moves == "")
 	switch {
 	case ctx.Err() != nil:
 		return interrupted
@@ -78,7 +76,7 @@ func (l *Lab) playLock(args []string) error {
 	case !judged.Ran():
 		return l.printWithoutRun(judged.Conclude(lock))
 	}
-	return l.endGame(end, moves)
+	return l.endGame(end, args.moves)
 }
 
 // moves returns the input of a game: the moves in the arguments, or what the player types.
@@ -105,7 +103,7 @@ func (l *Lab) gameScreen(args []string) (string, error) {
 	lock, moves := args[0], args[1]
 	var output strings.Builder
 	player := Lab{T: l.T, Root: l.Root, Out: &output}
-	if err := player.play([]string{lock, moves, "", "", "", ""}); err != nil && !errors.As(err, new(exitStatus)) {
+	if err := player.play(arguments{stage: lock, moves: moves}); err != nil && !errors.As(err, new(exitStatus)) {
 		return "", err
 	}
 	_, last, _ := strings.Cut(output.String(), "> "+moves+"\n\n")

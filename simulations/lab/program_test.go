@@ -76,7 +76,7 @@ func TestTildeIsTheHomeFolder(t *testing.T) {
 		classPath("~/classes", "a~/b", "~/lib/*"): classPath(home+"/classes", "a~/b", home+"/lib/*"),
 		commands.Program("~/adapter"):             "~/adapter", // for its shell
 	} {
-		lock, err := parseLock(typed, "", "", "", "")
+		lock, err := parseLock(arguments{lock: typed})
 		require.NoError(t, err, typed)
 		require.Equal(t, want, lock.Folder+lock.Program)
 	}

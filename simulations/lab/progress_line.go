@@ -17,23 +17,21 @@ const (
 	cutLine   = "\x1b[?7l%s\x1b[?7h" // a terminal with fewer columns does not wrap it
 )
 
-// showProgress replaces the last line of the terminal, if there is one, in the language of the output. An empty text
-// removes it.
-func (l *Lab) showProgress(format string, args ...any) {
+// showProgress replaces the last line of the terminal, if there is one. An empty text removes it.
+func (l *Lab) showProgress(text string) {
 	if l.Progress == nil {
 		return
 	}
-	text := strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ")
-	if sentence, unfinished := strings.CutSuffix(text, " …"); unfinished {
-		text = translate.Text(sentence) + " …"
-	}
-	text = firstColumns(text, markdown.Width-1)
+	text = firstColumns(strings.Join(strings.Fields(text), " "), markdown.Width-1)
 	if text != "" {
 		text = fmt.Sprintf(cutLine, text)
 	}
 	l.progressShown = text != ""
 	fmt.Fprint(l.Progress, clearLine+text)
 }
+
+// showBusy shows what the lab is doing in the progress line.
+func (l *Lab) showBusy(doing string) { l.showProgress(doing + " …") }
 
 const (
 	downloading   = "Downloading module %d: %s"
@@ -73,7 +71,7 @@ func (l *Lab) noticer() func(text string) {
 	return func(text string) {
 		switch {
 		case l.Progress != nil:
-			l.showProgress("%s …", text)
+			l.showBusy(translate.Text(text))
 		case l.Notices != nil && time.Since(last) >= noticeInterval:
 			fmt.Fprintln(l.Notices, translate.Text(text))
 			last = time.Now()

@@ -17,7 +17,7 @@ import (
 func TestProgressStaysOnOneLine(t *testing.T) {
 	for _, name := range []string{"lock", strings.Repeat("a long name/", 20), strings.Repeat("锁", 100), "x" + strings.Repeat("锁", 100), "two\nlines"} {
 		var terminal bytes.Buffer
-		(&Lab{Progress: &terminal}).showProgress("%s …", name)
+		(&Lab{Progress: &terminal}).showBusy(name)
 		visible := strings.NewReplacer(clearLine, "", "\x1b[?7l", "", "\x1b[?7h", "").Replace(terminal.String())
 		require.Less(t, drawing.Width(visible), 80)
 		require.True(t, strings.HasSuffix(visible, "…"))
@@ -37,7 +37,7 @@ func TestProgressIsTranslated(t *testing.T) {
 	for _, text := range []string{"go build", "Compiling package 1 of 2", "Compiling the lock: package 1 of 2", "Downloading module 1: example.com/a v1.0.0",
 		"the contract", "every interleaving: 1 schedule", "every interleaving: 1,234 schedules", "gc-pause on stage3_lua", "rule: unlock twice", "gc-pause on your server", "gc-pause in real time"} {
 		var terminal bytes.Buffer
-		(&Lab{Progress: &terminal}).showProgress("%s …", text)
+		(&Lab{Progress: &terminal}).showBusy(text)
 		require.NotContains(t, terminal.String(), text)
 	}
 }

@@ -14,8 +14,8 @@ import (
 )
 
 // race runs one race on one lock: args are their names. Without names, it lists all races and locks.
-func (l *Lab) race(args []string) error {
-	race, lock := args[0], args[1]
+func (l *Lab) race(args arguments) error {
+	race, lock := args.race, args.stage
 	switch {
 	case race == "" && lock == "":
 		return l.print(racesAndLocks())

@@ -12,23 +12,22 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// replay repeats a run: args are the lock, the schedule, the number of processes, and the promises.
-func (l *Lab) replay(args []string) error {
-	stage, schedule, actors, promises := args[0], args[1], args[2], args[3]
-	if schedule == "" {
+// replay repeats a run of a lock of the lab.
+func (l *Lab) replay(args arguments) error {
+	if args.schedule == "" {
 		return errors.New("SCHEDULE is missing: " + commands.MakeExample("replay"))
 	}
-	subject, bounds, err := parseExploration(stage, actors)
+	subject, bounds, err := parseExploration(args)
 	if err != nil {
 		return err
 	}
-	if bounds.Check, err = parsePromises(promises); err != nil {
+	if bounds.Check, err = parsePromises(args.promises); err != nil {
 		return err
 	}
-	if actors == "" {
+	if args.actors == "" {
 		bounds.Actors = 0 // as many as the schedule names
 	}
-	run, err := explorer.TryReplay(l.T, subject, bounds, schedule)
+	run, err := explorer.TryReplay(l.T, subject, bounds, args.schedule)
 	if err != nil {
 		return err
 	}
@@ -36,23 +35,24 @@ func (l *Lab) replay(args []string) error {
 	if run.Verdict == verdict.Stopped {
 		result = "not finished, no promise is broken"
 	}
-	return l.printRun(schedule, subject.Name, result, run.String())
+	return l.printRun(args.schedule, subject.Name, result, run.String())
 }
 
-// replayLock repeats a run of the lock in a folder: args are the folder, a schedule or a race, the promises, and the
-// number of processes.
-func (l *Lab) replayLock(args []string) error {
-	folder, run, promises, actors := args[0], args[1], args[2], args[3]
-	lock, err := parseLock(folder, actors, "", "", promises)
+// replayLock repeats a run of a lock of the user: a schedule or a race.
+func (l *Lab) replayLock(args arguments) error {
+	lock, err := parseLock(args)
 	if err != nil {
 		return err
 	}
-	if _, err := races.Find(run); err == nil {
-		lock.Race = run
-	} else if lock.Schedule = run; run == "" {
+	if args.run == "" {
 		return errors.New("SCHEDULE or RACE is missing: " + commands.MakeExample("replay-lock"))
 	}
-	if actors == "" {
+	if _, err := races.Find(args.run); err == nil {
+		lock.Race = args.run
+	} else {
+		lock.Schedule = args.run
+	}
+	if args.actors == "" {
 		lock.Bounds.Actors = 0 // as many as the schedule names
 	}
 	judged, err := l.runLock(lock)
@@ -66,7 +66,7 @@ func (l *Lab) replayLock(args []string) error {
 	if last.Verdict == verdict.NotOffered && lock.Schedule != "" { // the schedule does not fit the lock
 		return errors.New(strings.TrimSpace(last.Story))
 	}
-	return l.printRun(run, judged.Conclude(lock).Folder, string(last.Verdict), last.Story)
+	return l.printRun(args.run, judged.Conclude(lock).Folder, string(last.Verdict), last.Story)
 }
 
 // printWithoutRun explains why there is no run to show. A lock that ends the process breaks the promise sound:

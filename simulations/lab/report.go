@@ -14,8 +14,8 @@ import (
 )
 
 // report writes all runs to one HTML page: args may name a lock and a schedule to add to it.
-func (l *Lab) report(args []string) error {
-	stage, schedule := args[0], args[1]
+func (l *Lab) report(args arguments) error {
+	stage, schedule := args.stage, args.schedule
 	var added []report.Run
 	if stage+schedule != "" {
 		if schedule == "" {

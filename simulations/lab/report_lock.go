@@ -18,8 +18,8 @@ import (
 
 // reportLock judges a lock of the user, and writes the result to an HTML page: args are the folder, the number of
 // processes, expiries and faults, and the promises.
-func (l *Lab) reportLock(args []string) error {
-	lock, err := parseLock(args[0], args[1], args[2], args[3], args[4])
+func (l *Lab) reportLock(args arguments) error {
+	lock, err := parseLock(args)
 	if err != nil {
 		return err
 	}

@@ -21,7 +21,7 @@ func TestReportLock(t *testing.T) {
 	}
 	page := func(folder string) report.Page {
 		lab := labWithBuiltStages(t)
-		lock, err := parseLock(folder, "2", "1", "0", "")
+		lock, err := parseLock(arguments{lock: folder, actors: "2", expiries: "1", faults: "0"})
 		require.NoError(t, err)
 		judged, err := lab.runLock(lock)
 		require.NoError(t, err)

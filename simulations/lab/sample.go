@@ -6,6 +6,7 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/translate"
@@ -23,7 +24,7 @@ func (l *Lab) sample(subject locks.Subject, bounds explorer.Bounds, duration str
 	defer stop()
 	start := time.Now()
 	sample := explorer.Sample(l.T, subject, bounds, func(runs int) bool {
-		l.showProgress("%s runs", drawing.Thousands(runs))
+		l.showProgress(i18n.Sprintf("%s runs", drawing.Thousands(runs)))
 		return time.Since(start) < limit && ctx.Err() == nil
 	})
 	l.showProgress("")

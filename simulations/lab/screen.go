@@ -6,6 +6,7 @@ import (
 	"os"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/terminal"
 	"redislocklab/simulations/translate"
 )
@@ -14,7 +15,7 @@ import (
 // type, it also pauses after each screen.
 func (l *Lab) prepareScreen(c commands.Command) {
 	if c.Busy != "" {
-		l.showProgress("%s …", translate.Text(c.Busy))
+		l.showBusy(i18n.Lookup(c.Busy))
 	}
 	if c.OwnScreen {
 		l.Out = progressCleaner{l.Out, l}

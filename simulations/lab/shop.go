@@ -15,11 +15,11 @@ import (
 
 // shop prints the lesson about using a lock: args are a handler and a situation, for one cell of the table instead, and
 // "change" for the second part only.
-func (l *Lab) shop(args []string) error {
-	if args[0]+args[1] == "" {
-		return l.printLesson("simulations/shop", "README.md", args[2])
+func (l *Lab) shop(args arguments) error {
+	if args.handler+args.situation == "" {
+		return l.printLesson("simulations/shop", "README.md", args.show)
 	}
-	h, s, err := findCell(args[0], args[1])
+	h, s, err := findCell(args.handler, args.situation)
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -26,6 +27,21 @@ const (
 	NotOffered Verdict = "–"       // the lock lacks a method that the race needs, or uses too few servers
 	NotJudged  Verdict = "not judged"
 )
+
+// Word returns the verdict in the language of the output.
+func (v Verdict) Word() string {
+	switch v {
+	case Holds:
+		return i18n.Text("holds")
+	case Broken:
+		return i18n.Text("BROKEN")
+	case Stopped:
+		return i18n.Text("stopped")
+	case NotJudged:
+		return i18n.Text("not judged")
+	}
+	return string(v)
+}
 
 // Report is the result of a race, or of an exploration. encoding/json writes it and reads it back.
 type Report struct {
