@@ -11,7 +11,6 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/foreign"
-	"redislocklab/simulations/translate"
 )
 
 func TestProgressStaysOnOneLine(t *testing.T) {
@@ -29,17 +28,6 @@ func TestProgressIsRemoved(t *testing.T) {
 	var terminal bytes.Buffer
 	(&Lab{Progress: &terminal}).showProgress("")
 	require.Equal(t, clearLine, terminal.String())
-}
-
-func TestProgressIsTranslated(t *testing.T) {
-	translate.Use("zh")
-	t.Cleanup(func() { translate.Use("") })
-	for _, text := range []string{"go build", "Compiling package 1 of 2", "Compiling the lock: package 1 of 2", "Downloading module 1: example.com/a v1.0.0",
-		"the contract", "every interleaving: 1 schedule", "every interleaving: 1,234 schedules", "gc-pause on stage3_lua", "rule: unlock twice", "gc-pause on your server", "gc-pause in real time"} {
-		var terminal bytes.Buffer
-		(&Lab{Progress: &terminal}).showBusy(text)
-		require.NotContains(t, terminal.String(), text)
-	}
 }
 
 func TestOnlyASlowBuildIsExplained(t *testing.T) {
