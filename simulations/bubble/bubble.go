@@ -19,6 +19,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/stall"
 	"redislocklab/simulations/stacktrace"
 )
@@ -28,6 +29,8 @@ type Problem struct {
 	Fault bool   // the lock is broken; false: it cannot be simulated, and may be correct
 	Left  bool   // the lock left something behind, which a killed process may do
 	Text  string // "the lock leaves a goroutine behind, started at lock.go:35"
+
+	Cause cause.Cause // decide by this, and not by Text
 
 	Goroutines int // that the lock started and left behind
 }
@@ -171,7 +174,7 @@ func Catch() {
 		// One frame is enough, and this has to be fast: the lab ends many goroutines with Goexit.
 		if caller := stacktrace.Callers(pcs[:runtime.Callers(3, pcs[:1])])[0]; ownerOf(caller) == lock {
 			if r := currentRun(); r != nil {
-				r.abandon("the lock ends the goroutine that calls it, at " + caller.String())
+				r.abandon(cause.Goexit, "the lock ends the goroutine that calls it, at "+caller.String())
 			}
 		}
 	}
@@ -187,7 +190,10 @@ func reportPanic(panicked any, stack []stacktrace.Frame) {
 		switch ownerOf(f) {
 		case lock:
 			message, _, _ := strings.Cut(strings.TrimPrefix(fmt.Sprint(panicked), "runtime error: "), "\n")
-			r.abandon("the lock panics at " + f.String() + ": " + message + situationOf(stack))
+			if isUnacquired(stack) {
+				r.abandon(cause.PanicUnacquired, fmt.Sprintf("the lock panics at %s: %s; Unlock was called without an acquisition", f, message))
+			}
+			r.abandon(cause.Panic, fmt.Sprintf("the lock panics at %s: %s", f, message))
 		case lab:
 			return
 		}
@@ -196,20 +202,20 @@ func reportPanic(panicked any, stack []stacktrace.Frame) {
 
 // situationOf explains a panic in a call that the author of a lock may not expect. Packages world and contract make that
 // call through a function unlockUnacquired.
-func situationOf(stack []stacktrace.Frame) string {
+func isUnacquired(stack []stacktrace.Frame) bool {
 	for _, f := range stack {
 		if ownerOf(f) == lab && strings.HasSuffix(f.Function, ".unlockUnacquired") {
-			return "; Unlock was called without an acquisition"
+			return true
 		}
 	}
-	return ""
+	return false
 }
 
 // abandon reports a fault and blocks the calling goroutine for ever, on a channel from outside of the
 // bubble. The bubble's clock therefore stops.
-func (r *run) abandon(text string) {
+func (r *run) abandon(why cause.Cause, text string) {
 	select {
-	case r.problem <- &Problem{Fault: true, Text: text}:
+	case r.problem <- &Problem{Fault: true, Cause: why, Text: text}:
 	default: // only the first fault counts
 	}
 	<-never

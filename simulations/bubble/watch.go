@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/stall"
 	"redislocklab/simulations/stacktrace"
 )
@@ -29,7 +30,7 @@ func mutexProblem(all []stacktrace.Goroutine) *Problem {
 	}
 	for _, g := range all {
 		if at, inLock := lockFrame(g.Frames); inLock && stall.WaitsForMutex(g) {
-			return &Problem{Text: fmt.Sprintf("%s (%s), which only make judge can simulate", why, at)}
+			return &Problem{Cause: cause.Mutex, Text: fmt.Sprintf("%s (%s), which only make judge can simulate", why, at)}
 		}
 	}
 	return nil
@@ -55,10 +56,10 @@ func busyProblem(all []stacktrace.Goroutine, computed bool) *Problem {
 		case !inLock || stall.Blocked(g) || waitsForProgram(g):
 		case strings.HasPrefix(g.State, "run"): // running, runnable
 			if computed {
-				return &Problem{Fault: true, Text: fmt.Sprintf("the lock loops without end at %s", at)}
+				return &Problem{Fault: true, Cause: cause.EndlessLoop, Text: fmt.Sprintf("the lock loops without end at %s", at)}
 			}
 		default:
-			return &Problem{Text: fmt.Sprintf("the lock waits at %s for something that is not simulated", at)}
+			return &Problem{Cause: cause.NotSimulated, Text: fmt.Sprintf("the lock waits at %s for something that is not simulated", at)}
 		}
 	}
 	return nil

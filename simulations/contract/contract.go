@@ -18,6 +18,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/locks"
 )
 
@@ -53,6 +54,16 @@ type Rule struct {
 	Kind    Kind
 	run     func(*ruleTest)
 }
+
+// PassesInvalidArguments reports whether the rule passes arguments such as a nil client, for which a panic is usual in Go.
+func (r Rule) PassesInvalidArguments() bool {
+	return r.Name == invalidArguments || r.Name == invalidArgumentsToLock
+}
+
+const (
+	invalidArguments       = "invalid arguments"
+	invalidArgumentsToLock = "wait: invalid arguments"
+)
 
 // Kind says which locks should keep a rule.
 type Kind int
@@ -156,8 +167,9 @@ type ruleTest struct {
 	report    func(Failure)
 
 	transcript *transcript
-	admitted   bool // see Failure
-	hasNoToken bool // the lock stores no token in its key, and the rule is about one
+	admitted   bool        // see Failure
+	observed   cause.Cause // see Failure.Cause
+	hasNoToken bool        // the lock stores no token in its key, and the rule is about one
 }
 
 // lockAsync calls Lock in the background, and returns when it waits.
@@ -226,10 +238,10 @@ func (rt *ruleTest) inParallel(times int, do func(nth int) error) {
 }
 
 // requireEnded checks that a context has ended, with this cause.
-func (rt *ruleTest) requireEnded(ctx context.Context, cause error, situation string) {
+func (rt *ruleTest) requireEnded(ctx context.Context, wanted error, situation string) {
 	rt.check(ctx != nil, "Context "+situation, "a context", "nil")
 	rt.check(ctx.Err() != nil, "Context "+situation, "its end", "a context that has not ended")
-	rt.isError(context.Cause(ctx), cause, "cause of Context "+situation)
+	rt.isError(context.Cause(ctx), wanted, "cause of Context "+situation)
 }
 
 // awaitLoss waits until the context of a holder ends because the lock was lost.

@@ -16,6 +16,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/token"
 )
 
@@ -28,15 +29,24 @@ type transcript struct {
 	start time.Time
 
 	mu      sync.Mutex
-	lines   []string
+	lines   []line
 	omitted bool // there were earlier lines
 }
 
-func (t *transcript) add(process, text string) {
+// line is a command with its reply, or the end of a call.
+type line struct {
+	text          string
+	sendsDuration bool // an argument of the command is a time.Duration
+	scriptNil     bool // the command is a script, and its reply is nil
+	returnsNil    bool // the call returns redis.Nil, which may be wrapped in any way
+}
+
+func (t *transcript) add(process string, l line) {
 	clock := time.Since(t.start).Round(time.Millisecond).Seconds()
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.lines = append(t.lines, fmt.Sprintf("%5gs %-4s %s\n", clock, process, text))
+	l.text = fmt.Sprintf("%5gs %-4s %s\n", clock, process, l.text)
+	t.lines = append(t.lines, l)
 	if len(t.lines) > transcriptLines {
 		t.lines, t.omitted = t.lines[1:], true
 	}
@@ -46,7 +56,10 @@ func (t *transcript) add(process, text string) {
 func (t *transcript) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	text := strings.ReplaceAll(strings.Join(t.lines, ""), t.name, "name")
+	text := ""
+	for _, l := range t.lines {
+		text += strings.ReplaceAll(l.text, t.name, "name")
+	}
 	tokens := token.InText(text, "")
 	slices.SortStableFunc(tokens, func(a, b string) int { return strings.Index(text, a) - strings.Index(text, b) })
 	var names []string
@@ -57,6 +70,23 @@ func (t *transcript) String() string {
 		text = "     …\n" + text
 	}
 	return strings.NewReplacer(names...).Replace(text)
+}
+
+// cause returns a common mistake that the lines show; "": none.
+func (t *transcript) cause() (found cause.Cause) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for i, l := range t.lines {
+		switch {
+		case l.sendsDuration:
+			return cause.SendsDuration
+		case l.returnsNil && i > 0 && t.lines[i-1].scriptNil:
+			found = cause.ScriptReturnsNil
+		case l.returnsNil && found == "":
+			found = cause.ReturnsNil
+		}
+	}
+	return found
 }
 
 // recordCommands adds the commands of a client to the transcript; if names are given, only these commands.
@@ -70,7 +100,11 @@ func (t *transcript) recordCommands(process string, client redis.UniversalClient
 			}
 			resent := redis.HasErrorPrefix(result, "NOSCRIPT") // the client sends the text of the script next
 			if !resent && (names == nil || slices.Contains(names, cmd.Name())) {
-				t.add(process, describeCommand(cmd)+" -> "+describeReply(cmd, result))
+				t.add(process, line{
+					text:          describeCommand(cmd) + " -> " + describeReply(cmd, result),
+					sendsDuration: slices.ContainsFunc(cmd.Args(), func(arg any) bool { _, is := arg.(time.Duration); return is }),
+					scriptNil:     strings.HasPrefix(cmd.Name(), "eval") && errors.Is(result, redis.Nil),
+				})
 			}
 		}
 		return err
@@ -141,5 +175,6 @@ func (t *transcript) recordResult(process, method string, err error, values ...s
 	} else {
 		values = append(values, fmt.Sprintf("%q", err))
 	}
-	t.add(process, method+"() = "+strings.Join(values, ", "))
+	returnsNil := err != nil && strings.Contains(err.Error(), redis.Nil.Error())
+	t.add(process, line{text: method + "() = " + strings.Join(values, ", "), returnsNil: returnsNil})
 }

@@ -26,7 +26,7 @@ func (h *holder) create(name string) {
 	h.process.locks.beginRun(name)
 	result, err := h.call(context.Background(), "new "+name)
 	if err != nil {
-		refuse("the program cannot create a lock: "+err.Error(), h.process)
+		h.process.refuse(failure("the program cannot create a lock: " + err.Error()))
 	}
 	h.offers = offersOf(result)
 }
@@ -46,7 +46,7 @@ func (h *holder) acquire(ctx context.Context, ttl time.Duration, call string) (a
 			return false, err
 		}
 		if h.fencingToken, err = strconv.ParseInt(result, 10, 64); err != nil {
-			refuse(fmt.Sprintf(`the program answers "token" with %.40q instead of a number`, result), h.process)
+			h.process.refuse(failure(fmt.Sprintf(`the program answers "token" with %.40q instead of a number`, result)))
 		}
 	}
 	h.process.locks.setAcquired()
@@ -72,7 +72,7 @@ func (h *holder) ask(ctx context.Context, text string) (yes bool, err error) {
 	}
 	if result != "true" && result != "false" {
 		name, _, _ := strings.Cut(text, " ")
-		refuse(fmt.Sprintf("the program answers %q with %.40q instead of true or false", name, result), h.process)
+		h.process.refuse(failure(fmt.Sprintf("the program answers %q with %.40q instead of true or false", name, result)))
 	}
 	return result == "true", nil
 }

@@ -12,6 +12,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"redislocklab/simulations/internal/parent"
 )
 
 // process is a running program. The goroutines and channels here are outside of all bubbles, so that the program runs
@@ -21,11 +23,11 @@ type process struct {
 	running  io.Closer // ends the program
 	output   output
 
-	calls    chan string   // to the program
-	results  chan string   // of the calls
-	requests chan *request // commands for Redis, during a call
-	failed   chan string   // why the program cannot go on
-	between  chan string   // the name of a command between two calls, in real time
+	calls    chan string        // to the program
+	results  chan string        // of the calls
+	requests chan *request      // commands for Redis, during a call
+	failed   chan parent.Ending // why the program cannot go on
+	between  chan string        // the name of a command between two calls, in real time
 
 	inRun        atomic.Bool
 	inCall       atomic.Bool
@@ -59,7 +61,7 @@ type process struct {
 
 func newProcess() *process {
 	return &process{
-		calls: make(chan string, 1), results: make(chan string), requests: make(chan *request), failed: make(chan string, 2),
+		calls: make(chan string, 1), results: make(chan string), requests: make(chan *request), failed: make(chan parent.Ending, 2),
 		between: make(chan string, 1), killed: make(chan struct{}),
 		pending: map[*request]bool{}, isolation: new(isolation), clock: new(ownClock),
 	}
@@ -120,8 +122,8 @@ func (p *process) end(result string) {
 // refuseIfFailed refuses the lock if the program has failed before the result that it has just returned.
 func (p *process) refuseIfFailed() {
 	select {
-	case reason := <-p.failed:
-		refuse(reason, p)
+	case refusal := <-p.failed:
+		p.refuse(refusal)
 	default:
 	}
 }

@@ -3,7 +3,6 @@ package external
 import (
 	"context"
 	"runtime"
-	"strings"
 	"sync"
 	"time"
 
@@ -96,11 +95,11 @@ func (r *realTime) call(_ context.Context, text string) (result string) {
 		runtime.Goexit()
 	case <-r.over:
 		runtime.Goexit()
-	case reason := <-r.process.failed:
+	case refusal := <-r.process.failed:
 		if r.process.isKilled() { // the program was closed
 			runtime.Goexit()
 		}
-		refuse(reason, r.process)
+		r.process.refuse(refusal)
 	}
 	return result
 }
@@ -153,11 +152,4 @@ func (p *Program) AwaitCommandBetweenCalls(limit time.Duration) (reason string) 
 
 func sendsBetweenCalls(command string) string {
 	return "the program sends " + command + " between two calls"
-}
-
-// NeedsRealTime reports whether this is why a lock cannot be simulated, but may be judged in real time. It returns the
-// reason without the output of the program.
-func NeedsRealTime(reason string) (short string, found bool) {
-	short, _, _ = strings.Cut(reason, ";")
-	return short, MetLimit(short) || strings.HasPrefix(short, "the program sends ") && !strings.HasSuffix(short, notSupported)
 }

@@ -7,31 +7,40 @@ import (
 	"strings"
 
 	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/parent"
 )
 
-// refuse ends this process, which judges the lock, with the reason why that is not possible.
-func refuse(reason string, p *process) {
-	if stack := goPanic.FindString(p.output.String()); stack != "" { // the parent process looks for the lock in it
-		fmt.Fprintf(os.Stderr, "\n%s\n", stack)
-	}
+// failure is the refusal of a program that real time would not help.
+func failure(reason string) parent.Ending { return parent.Ending{Kind: parent.Refused, Reason: reason} }
+
+// unscheduled is the refusal of a program whose commands the simulation cannot put in order.
+func unscheduled(reason string) parent.Ending {
+	return parent.Ending{Kind: parent.NeedsRealTime, Reason: reason}
+}
+
+// refuse ends the process that judges the lock, and adds what the program has printed to the reason.
+func (p *process) refuse(refusal parent.Ending) {
+	refusal.Stacks = goPanic.FindString(p.output.String())
 	if printed := p.lastOutput(); printed != "" {
-		reason += "; its last output: " + strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
+		inOneLine := strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
+		refusal.Reason = fmt.Sprintf("%s; its last output: %s", refusal.Reason, inOneLine)
 	}
-	exit(reason)
+	exit(refusal)
 }
 
 // goPanic matches the end of the output of a program in Go that has panicked.
 var goPanic = regexp.MustCompile(`(?ms)^panic: .*^goroutine \d+ .*`)
 
-const uses = "the program uses "
+// RefuseSimulation ends this process, because the program uses a feature that the simulation lacks. It may be judged in
+// real time.
+func RefuseSimulation(feature string) {
+	exit(parent.Ending{Kind: parent.MetLimit, Reason: fmt.Sprintf("the program uses %s, which cannot be simulated", feature)})
+}
 
-// RefuseSimulation ends this process, because the program uses a feature that the simulation lacks. See NeedsRealTime.
-func RefuseSimulation(feature string) { exit(uses + feature + ", which cannot be simulated") }
-
-// MetLimit reports whether a reason comes from RefuseSimulation.
-func MetLimit(reason string) bool { return strings.HasPrefix(reason, uses) }
-
-func exit(reason string) {
-	fmt.Fprintf(os.Stderr, "\n%s%s\n", standin.Refused, reason)
+func exit(refusal parent.Ending) {
+	if refusal.Stacks != "" {
+		fmt.Fprintf(os.Stderr, "\n%s\n", refusal.Stacks)
+	}
+	fmt.Fprintf(os.Stderr, "\n%s%s\n", standin.Refused, refusal.Reason)
 	os.Exit(1)
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"redislocklab/simulations/internal/parent"
 )
 
 // connection is one of the program. It outlives the runs, and has a link to the server of each.
@@ -204,15 +206,17 @@ func (p *process) forward(r *request) reply {
 		}
 	}
 	if p.inRun.Load() {
-		p.fail(sendsBetweenCalls(name))
+		p.failWith(unscheduled(sendsBetweenCalls(name)))
 	}
 	return runIsOver
 }
 
 // fail reports the first reason why the program cannot go on.
-func (p *process) fail(reason string) {
+func (p *process) fail(reason string) { p.failWith(failure(reason)) }
+
+func (p *process) failWith(refusal parent.Ending) {
 	select {
-	case p.failed <- reason:
+	case p.failed <- refusal:
 	default:
 	}
 }

@@ -38,8 +38,8 @@ func (s *simulation) waitForResult(ctx context.Context) (result string) {
 			p.refuseIfFailed()
 			p.end(result)
 			return result
-		case reason := <-p.failed:
-			refuse(reason, p)
+		case refusal := <-p.failed:
+			p.refuse(refusal)
 		}
 	}
 }

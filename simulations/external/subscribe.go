@@ -60,7 +60,7 @@ func (c *connection) changeSubscriptions(name string, args []string) {
 	defer p.mu.Unlock()
 	if p.server == nil {
 		if p.inRun.Load() {
-			p.fail("the program sends " + strings.ToUpper(name) + ", which cannot be simulated")
+			p.failWith(unscheduled("the program sends " + strings.ToUpper(name) + ", which cannot be simulated"))
 		}
 		write(c.out, errors.New(runIsOver.err), c.version)
 		return

@@ -21,14 +21,14 @@ func (p *Program) CheckTry(connect func() redis.UniversalClient) {
 		if err != nil {
 			reason += ": " + err.Error()
 		}
-		refuse(reason, first)
+		first.refuse(failure(reason))
 	}
 	if !acquired {
 		return
 	}
 	other := lock.As(1).New(connect(), name)
 	if alwaysWaits(func() { _, _ = other.TryLock(ctx, lease) }) {
-		refuse(`the program waits in "try", which must return false at once if another process holds the lock`, p.inRealTime[1])
+		p.inRealTime[1].refuse(failure(`the program waits in "try", which must return false at once if another process holds the lock`))
 	}
 	_ = holder.Unlock(ctx)
 }

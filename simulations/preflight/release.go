@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -22,9 +23,9 @@ func (c *checks) checkUse() {
 	switch c.finish(c.B); {
 	case c.Lacks() != "":
 	case c.A.InCall():
-		c.unsound("Unlock does not return")
+		c.unsound(cause.UnlockHangs, "Unlock does not return")
 	case !c.entered(c.B):
-		c.unsound("Unlock does not release the lock")
+		c.unsound(cause.DoesNotRelease, "Unlock does not release the lock")
 	case stays && c.subject.Admission == nil && !c.admitsAnother():
 		c.seen.unclearKey("the key still exists when the lock is free, and does not show the owner")
 	}

@@ -9,6 +9,7 @@ import (
 
 	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/judge"
@@ -46,6 +47,7 @@ func (v Verdict) Word() string {
 // Report is the result of a race, or of an exploration. encoding/json writes it and reads it back.
 type Report struct {
 	Verdict   Verdict         `json:"verdict"`
+	Cause     cause.Cause     `json:"cause,omitempty"`     // of Violation or Reason, if it has a name
 	Violation judge.Violation `json:"violation,omitzero"`  // of a promise that was checked, if Broken
 	Reason    string          `json:"reason,omitempty"`    // if NotJudged or NotOffered
 	Lacks     string          `json:"lacks,omitempty"`     // the command that is the reason, because the embedded Redis lacks it: "HPEXPIRE"
@@ -61,14 +63,14 @@ type Report struct {
 
 // Of returns the report on the run in w, which has ended.
 func Of(w *world.World) Report {
-	r := Report{Verdict: Holds, Trace: w.Trace()}
+	r := Report{Verdict: Holds, Trace: w.Trace(), Lacks: w.Lacks()}
 	for i, e := range r.Trace {
 		if e.Callers != nil {
 			r.Trace[i].Source, r.Trace[i].Callers = bubble.LockLine(e.Callers[:]), nil
 		}
 	}
-	if r.Lacks = w.Lacks(); r.Lacks != "" {
-		r.Verdict, r.Reason = NotJudged, r.Lacks+" is unknown to the embedded Redis"
+	if r.Lacks != "" {
+		r.Verdict, r.Cause, r.Reason = NotJudged, cause.MissingFeature, r.Lacks+" is unknown to the embedded Redis"
 	} else if v := w.Broken(); v != nil {
 		r.Verdict, r.Violation = Broken, *v
 	}
@@ -78,9 +80,9 @@ func Of(w *world.World) Report {
 // OfProblem returns the report on a lock that ended its run, as by a panic.
 func OfProblem(problem *bubble.Problem) Report {
 	if !problem.Fault {
-		return Report{Verdict: NotJudged, Reason: problem.Text}
+		return Report{Verdict: NotJudged, Cause: problem.Cause, Reason: problem.Text}
 	}
-	return Report{Verdict: Broken, Violation: judge.Violation{Invariant: judge.Sound, Text: problem.Text}}
+	return Report{Verdict: Broken, Cause: problem.Cause, Violation: judge.Violation{Invariant: judge.Sound, Text: problem.Text}}
 }
 
 // secondHalf explains why a lock can break no-orphan in a race, and keep it in every interleaving.
