@@ -7,9 +7,9 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 )
 
 // command is a command as a reader would type it, without key and value: "SET NX PX 10s". A script is
@@ -21,7 +21,7 @@ func commandWords(c trace.Command) []string {
 		if strings.HasSuffix(c.Script, ".lua") {
 			return []string{c.Script}
 		}
-		return []string{"a script"}
+		return []string{i18n.Text("a script")}
 	}
 	words := []string{strings.ToUpper(c.Name)}
 	addTime := func(i int, unit time.Duration) {
@@ -89,7 +89,7 @@ func joinCommands(all []trace.Command, describe func(trace.Command) string) stri
 func reply(c trace.Command) string {
 	switch {
 	case c.Name == "publish" && c.Reply.Text == "0":
-		return translate.Text("0 receivers")
+		return i18n.Text("0 receivers")
 	case c.Transaction != nil && !c.Reply.Error:
 		return joinCommands(c.Transaction, reply)
 	case c.Reply.Nil && slices.Contains(c.Args, "GET"):

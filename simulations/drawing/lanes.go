@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 )
 
 // columns is how wide a timeline can be: a terminal, without the indent of a code block.
@@ -64,7 +64,7 @@ func (t table) span(first, end int) int {
 
 func (t table) draw(steps []Step) string {
 	var out strings.Builder
-	out.WriteString(t.line(translate.Text("clock"), t.names, translate.Text("owner"), ""))
+	out.WriteString(t.line(i18n.Text("clock"), t.names, i18n.Text("owner"), ""))
 	for _, step := range steps {
 		for i, cells := range t.cells(step) {
 			if i == 0 {

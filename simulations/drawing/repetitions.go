@@ -20,7 +20,8 @@ func repetitions(events []visibleEvent, i, limit int) (size, times int) {
 		for i+equal < len(events) && events[i+equal] == events[i+equal-size] {
 			equal++
 		}
-		if times = equal / size; times >= minRepetitions {
+		times = equal / size
+		if times >= minRepetitions {
 			return size, times
 		}
 	}

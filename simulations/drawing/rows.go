@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 )
 
 // maxRows limits a timeline. Its middle is omitted.
@@ -18,7 +18,7 @@ const maxRows = 80
 func Rows(tr trace.Trace, columns int) string {
 	steps := stepsWith(tr, wording{actionWithArguments, explainedResult})
 	if omitted := len(steps) - maxRows; omitted > 1 {
-		gap := Step{Action: translate.Text(fmt.Sprintf("(%d more steps)", omitted))}
+		gap := Step{Action: i18n.Sprintf("(%d more steps)", omitted)}
 		gap.At = steps[maxRows/2].At
 		steps = slices.Replace(steps, maxRows/2, maxRows/2+omitted, gap)
 	}
@@ -65,7 +65,7 @@ func commandWithArguments(c trace.Command) string {
 	if isScript(c) {
 		args = args[min(2, len(args)):] // without the script and the number of keys
 	}
-	text := translate.Text(commandName(c))
+	text := commandName(c)
 	for _, arg := range args {
 		if arg == "" {
 			arg = `""`

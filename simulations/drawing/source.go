@@ -1,8 +1,7 @@
 package drawing
 
 import (
-	"fmt"
-
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 )
 
@@ -28,9 +27,9 @@ func SourceLines(tr trace.Trace) string {
 	case last.Source == "":
 		return ""
 	case before.Source == "":
-		return fmt.Sprintf("%s sent %s at %s.", process, commandName(last.Command), last.Source)
+		return i18n.Sprintf("%s sent %s at %s.", process, commandName(last.Command), last.Source)
 	}
-	return fmt.Sprintf("%s sent %s at %s, and %s at %s.", process, commandName(before.Command), before.Source, commandName(last.Command), last.Source)
+	return i18n.Sprintf("%s sent %s at %s, and %s at %s.", process, commandName(before.Command), before.Source, commandName(last.Command), last.Source)
 }
 
 // commandName is a command without its arguments: "SET", "unlock.lua".

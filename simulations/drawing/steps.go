@@ -1,11 +1,10 @@
 package drawing
 
 import (
-	"fmt"
 	"slices"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 )
 
 // Step is an event in words, each in one line.
@@ -35,14 +34,14 @@ type Group struct {
 func Steps(tr trace.Trace) []Step { return stepsWith(tr, wording{Action, explainedResult}) }
 
 // RawSteps is Steps for programs: it has the commands and replies as they were sent, and not their meaning.
-func RawSteps(tr trace.Trace) []Step { return stepsWith(tr, wording{rawAction, result}) }
+func RawSteps(tr trace.Trace) []Step { return stepsWith(tr, wording{action, result}) }
 
 // wording describes the two parts of an event.
 type wording struct{ action, result func(trace.Event) string }
 
 func explainedResult(e trace.Event) string {
 	if e.Kind == trace.Lost && e.Command.Reply.Text == "" {
-		return translate.Text("no reply") // "lost" alone seems to be about the lock
+		return i18n.Text("no reply") // "lost" alone seems to be about the lock
 	}
 	return result(explained(e))
 }
@@ -72,13 +71,13 @@ func repeated(group trace.Trace, times int) Step {
 	step := Step{Event: group[0]}
 	if len(group) == 1 {
 		step.Repeated = times
-		step.Action = translate.Text(fmt.Sprintf("(%d times more)", times))
+		step.Action = i18n.Sprintf("(%d times more)", times)
 		return step
 	}
 	if slices.ContainsFunc(group, func(e trace.Event) bool { return e.Actor != step.Actor }) {
 		step.Actor = ""
 	}
 	step.Group = Group{len(group), times}
-	step.Action = translate.Text(fmt.Sprintf("(last %d: %d times more)", len(group), times))
+	step.Action = i18n.Sprintf("(last %d: %d times more)", len(group), times)
 	return step
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Fill breaks a paragraph into lines of at most limit columns. The lines of a list item are indented
@@ -38,7 +40,7 @@ func Fill(limit int, paragraph string) string {
 // Thousands formats a number with a comma at each thousand.
 func Thousands(n int) string {
 	if n == math.MaxInt {
-		return "more than 9,000,000,000,000,000,000"
+		return i18n.Text("more than 9,000,000,000,000,000,000")
 	}
 	text := fmt.Sprint(n)
 	for i := len(text) - 3; i > 0; i -= 3 {

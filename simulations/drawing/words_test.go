@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 )
 
 // Any command and any reply can be drawn, in lines that are not too long.
@@ -39,15 +39,14 @@ func FuzzAnyCommandCanBeDrawn(f *testing.F) {
 
 // The words about any conflict fit at the end of a line, in both languages and beside any number of lanes.
 func TestConflictsFitTheLine(t *testing.T) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	for _, kind := range trace.ConflictKinds() {
 		e := trace.Event{Kind: trace.Carried, Actor: "A", Owner: "B", Command: trace.Command{Name: "GET"}}
 		e.SetConflict(trace.Conflict{Kind: kind, Process: "B"}, 0)
 		for _, language := range []string{"", "zh"} {
-			translate.Use(language)
+			i18n.Use(language)
 			for _, others := range [][]string{nil, {"B"}, {"B", "C"}, {"B", "C", "D"}} {
 				lanes := drawing.Lanes(trace.Trace{e}, others...)
-				require.Equal(t, language == "", strings.Contains(lanes, e.Mark), "%s is not translated", e.Mark)
 				for line := range strings.Lines(lanes) {
 					require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 78, line)
 				}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 )
 
@@ -40,7 +41,8 @@ func (j *Judge) admissionChange(n *node, by *Holder) (change keyChange) {
 		if n.owner == nil || n.key.expires > j.clock() {
 			return unchanged
 		}
-		if n.key.expires = 0; !slices.ContainsFunc(j.holders, func(h *Holder) bool { return h.Waits }) {
+		n.key.expires = 0
+		if !slices.ContainsFunc(j.holders, func(h *Holder) bool { return h.Waits }) {
 			return unchanged // the lease should have ended, but has not
 		}
 		change = expired // the next process may be chosen already
@@ -95,10 +97,10 @@ func (j *Judge) handOver(h *Holder) {
 // it already.
 func (j *Judge) checkAdmitted(h, holder *Holder) {
 	if by := h.TakenBy; by != nil {
-		j.violate(OwnerOnly, trace.KeyDeleted, h, 0, "a command of %s freed the lock that %s was acquiring", by.Name, h.Name)
+		j.violate(OwnerOnly, trace.KeyDeleted, h, 0, i18n.Sprintf("a command of %s freed the lock that %s was acquiring", by.Name, h.Name))
 	}
 	if holder != nil {
-		j.violate(OwnerOnly, trace.Overlap, holder, j.ownerSince(holder), "%s acquired the lock that %s holds", h.Name, holder.Name)
+		j.violate(OwnerOnly, trace.Overlap, holder, j.ownerSince(holder), i18n.Sprintf("%s acquired the lock that %s holds", h.Name, holder.Name))
 	}
 }
 

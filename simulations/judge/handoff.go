@@ -3,6 +3,7 @@ package judge
 import (
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 )
 
@@ -38,11 +39,11 @@ func (j *Judge) checkHandoff() {
 	}
 	if j.free.total >= j.maxFree {
 		j.Record(nil, trace.Event{Kind: trace.StillFree})
-		what := "the lock was free for %s while a process waited for it"
+		text := i18n.Sprintf("the lock was free for %s while a process waited for it", trace.Seconds(j.free.total))
 		if j.admission != nil && !j.admission().Free {
-			what = "no process has held the lock for %s, but the process that waits does not acquire it"
+			text = i18n.Sprintf("no process has held the lock for %s, but the process that waits does not acquire it", trace.Seconds(j.free.total))
 		}
-		j.violate(BoundedWait, trace.FreeTooLong, nil, j.ownerSince(nil), what, trace.Seconds(j.free.total))
+		j.violate(BoundedWait, trace.FreeTooLong, nil, j.ownerSince(nil), text)
 	}
 	if !waiting {
 		j.free.total = 0

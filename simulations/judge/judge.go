@@ -7,10 +7,10 @@
 package judge
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 )
 
@@ -72,7 +72,8 @@ func (j *Judge) IgnoreLostReplies() { j.excused = append(j.excused, NoOrphan) }
 
 // ExcuseDelays accepts violations of these promises that only delay a process, by one lease at most.
 func (j *Judge) ExcuseDelays(promises []Invariant, lease time.Duration) {
-	if j.excused = append(j.excused, promises...); slices.Contains(promises, BoundedWait) {
+	j.excused = append(j.excused, promises...)
+	if slices.Contains(promises, BoundedWait) {
 		j.maxFree, j.handoff = lease+Promptly, lease+Promptly
 	}
 }
@@ -92,7 +93,7 @@ func IsCrashConflict(run trace.Trace) bool {
 
 // violate records that the last event breaks a promise. The conflict concerns h, if that is not nil, and
 // the event number against, if that is not 0. Only the first violation of each promise counts.
-func (j *Judge) violate(what Invariant, conflict trace.ConflictKind, h *Holder, against int, format string, args ...any) {
+func (j *Judge) violate(what Invariant, conflict trace.ConflictKind, h *Holder, against int, text string) {
 	known := slices.ContainsFunc(j.violations, func(v Violation) bool { return v.Invariant == what })
 	if known || slices.Contains(j.excused, what) && slices.Contains(delays, conflict) {
 		return
@@ -101,7 +102,7 @@ func (j *Judge) violate(what Invariant, conflict trace.ConflictKind, h *Holder, 
 		j.trace = j.trace[:j.lastIndex()+1]
 		j.last().SetConflict(trace.Conflict{Kind: conflict, Process: name(h)}, against)
 	}
-	j.violations = append(j.violations, Violation{what, fmt.Sprintf(format, args...), j.clock()})
+	j.violations = append(j.violations, Violation{what, text, j.clock()})
 }
 
 // require makes a violation of a promise end the run, whatever the run is about.
@@ -127,7 +128,7 @@ func (j *Judge) Violations() []Violation { return j.violations }
 // Unsound ends the run, because the lock does not work at all.
 func (j *Judge) Unsound(why string) {
 	j.require(Sound)
-	j.violate(Sound, "", nil, 0, "%s", why)
+	j.violate(Sound, "", nil, 0, why)
 }
 
 // End judges what is certain only at the end of the run.
@@ -141,5 +142,5 @@ func (j *Judge) End() {
 }
 
 func (j *Judge) stillWaiting(h *Holder) {
-	j.violate(BoundedWait, trace.StillWaiting, h, 0, "%s is still waiting, but its time limit ended at %s", h.Name, trace.Seconds(h.BudgetEnd))
+	j.violate(BoundedWait, trace.StillWaiting, h, 0, i18n.Sprintf("%s is still waiting, but its time limit ended at %s", h.Name, trace.Seconds(h.BudgetEnd)))
 }

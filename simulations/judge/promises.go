@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 )
 
 // Invariant is a promise that a lock can break. What Redis holds decides who owns the lock; what the
@@ -35,13 +35,13 @@ var meanings = []struct {
 	of       Invariant
 	sentence string
 }{
-	{OwnerOnly, "no command deletes or changes a key that another process set."},
-	{Exclusion, "two processes are never in the critical section at the same time, unless one is paused or was told that its lock is lost."},
-	{NoOrphan, CrashHalf + " A lock that can wait also promises that a lost reply does not lock out the process that sent the command."},
-	{BoundedWait, "a wait ends within its time limit, and a free lock reaches a waiter in less than half a second."},
-	{Told, "a holder that is not paused is told of a loss before another process can acquire the lock."},
-	{Honest, "no process is refused, or told that it does not hold the lock, because of its own earlier command."},
-	{Fenced, "the resource rejects writes from a holder older than one that it has seen."},
+	{OwnerOnly, i18n.Mark("no command deletes or changes a key that another process set.")},
+	{Exclusion, i18n.Mark("two processes are never in the critical section at the same time, unless one is paused or was told that its lock is lost.")},
+	{NoOrphan, i18n.Mark(CrashHalf + " A lock that can wait also promises that a lost reply does not lock out the process that sent the command.")},
+	{BoundedWait, i18n.Mark("a wait ends within its time limit, and a free lock reaches a waiter in less than half a second.")},
+	{Told, i18n.Mark("a holder that is not paused is told of a loss before another process can acquire the lock.")},
+	{Honest, i18n.Mark("no process is refused, or told that it does not hold the lock, because of its own earlier command.")},
+	{Fenced, i18n.Mark("the resource rejects writes from a holder older than one that it has seen.")},
 }
 
 // Invariants are all promises except Sound.
@@ -52,11 +52,11 @@ func Invariants() (all []Invariant) {
 	return all
 }
 
-// Meaning describes the promise in one sentence; "" if it is unknown.
+// Meaning describes the promise in one sentence, in the language of the output; "" if it is unknown.
 func (i Invariant) Meaning() string {
 	for _, m := range meanings {
 		if m.of == i {
-			return m.sentence
+			return i18n.Lookup(m.sentence)
 		}
 	}
 	return ""
@@ -66,13 +66,10 @@ func (i Invariant) Meaning() string {
 func (i Invariant) MeaningIn(run trace.Trace) string {
 	unanswered := []trace.Kind{trace.Lost, trace.ReplyLost, trace.Resent, trace.Delayed, trace.TimedOut}
 	if i == NoOrphan && !slices.ContainsFunc(unanswered, run.Has) {
-		return CrashHalf
+		return i18n.Text(CrashHalf)
 	}
 	return i.Meaning()
 }
-
-// halfOfNoOrphan is the name of NoOrphan where only its first half is checked.
-const halfOfNoOrphan = "no-orphan (crashes only)"
 
 // OnlyCrashes reports whether only the first half of NoOrphan is meant if these promises of a lock are checked: they are
 // the promises that it makes, and it cannot wait.
@@ -87,7 +84,7 @@ func Names(checked []Invariant, onlyCrashes bool) (names []string) {
 	for _, promise := range checked {
 		name := string(promise)
 		if promise == NoOrphan && onlyCrashes {
-			name = translate.Text(halfOfNoOrphan)
+			name = i18n.Text("no-orphan (crashes only)")
 		}
 		names = append(names, name)
 	}
@@ -97,16 +94,13 @@ func Names(checked []Invariant, onlyCrashes bool) (names []string) {
 // Violation is the first violation of a promise in a run.
 type Violation struct {
 	Invariant Invariant     `json:"promise"`
-	Text      string        `json:"text"` // "A deleted the lock that B holds"
+	Text      string        `json:"text"` // in the language of the output: "A deleted the lock that B holds"
 	At        time.Duration `json:"at"`   // since the start of the run
 }
 
 // String describes the violation in the language of the output: "owner-only: A deleted the lock that B holds."
 func (v Violation) String() string {
-	if text := translate.Text(v.Text); text != v.Text {
-		return string(v.Invariant) + "：" + text + "。"
-	}
-	return string(v.Invariant) + ": " + v.Text + "."
+	return i18n.Sprintf("%s: %s.", v.Invariant, v.Text)
 }
 
 // Promises are the invariants that a lock must keep in every run. They follow from the methods that it

@@ -107,7 +107,8 @@ func (n *node) changeTo(now keyState, by *Holder) keyChange {
 
 // apply stores the new state of the key. The process whose command created or overwrote the key owns it.
 func (n *node) apply(change keyChange, now keyState, by *Holder) {
-	switch n.key = now; change {
+	n.key = now
+	switch change {
 	case created, overwritten:
 		n.owner, n.ownerParts, n.copied = by, identifyingParts(now.Parts), nil
 		if before := n.owners[now.text()]; before != by && token.IsArgument(now.text()) {

@@ -91,6 +91,12 @@ const (
 // ended.
 const UnlockWithEndedContext = "Unlock with a context that has ended"
 
+// These texts replace an error in Event.Error and Reply.Text. They are English in every language of the output.
+const (
+	GaveUp  = "gave up"  // the context has ended
+	NoReply = "no reply" // the request or its reply was lost
+)
+
 // Lease is the state of the lock on one server. Its fields mean what they mean in an Event.
 type Lease struct {
 	Owner string        `json:"owner,omitempty"`

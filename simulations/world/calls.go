@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -145,7 +146,7 @@ func (a *Actor) watchLoss(held context.Context, epoch int) {
 		a.process.AddToHistory(a.world.now(), "", "told")
 		cause := ""
 		if context.Cause(held) == errLockReturned {
-			cause = "the context passed to Lock has ended"
+			cause = i18n.Text("the context passed to Lock has ended")
 		}
 		a.world.judge.LossReported(&a.holder, !a.hasPendingCommand(), cause)
 	}
@@ -169,9 +170,9 @@ func (a *Actor) recordError(call string, err error) {
 	text, _, _ := strings.Cut(strings.TrimPrefix(err.Error(), "lock: "), "\n")
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
-		text = "gave up"
+		text = trace.GaveUp
 	case errors.Is(err, sim.ErrNoReply):
-		text = "no reply"
+		text = trace.NoReply
 	}
 	a.process.Record(trace.Event{Kind: trace.Failed, Call: call, Error: text})
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 )
@@ -25,7 +26,7 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 	}
 	other, run := w.judge.Owner(), w.Trace()
 	if !run.HasFault() && !run.Has(trace.Stopped) && (other == nil || !other.Far) {
-		w.abandon("a process does not hold the lock when the race needs that")
+		w.abandon(i18n.Text("a process does not hold the lock when the race needs that"))
 	}
 	panic(endOfScenario{})
 }
