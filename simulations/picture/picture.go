@@ -12,7 +12,7 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Picture is a trace with the position of everything in it. Lengths are pixels.
@@ -114,9 +114,9 @@ func (p plan) heads() (heads []Words) {
 		heads = append(heads, Words{X: p.node(i), Class: "m", Lines: []string{name}})
 	}
 	if p.database {
-		return append(heads, Words{X: p.databaseLine(), Class: "m", Lines: []string{translate.Text("database")}})
+		return append(heads, Words{X: p.databaseLine(), Class: "m", Lines: []string{i18n.Text("database")}})
 	}
-	return append(heads, Words{X: p.resource + resourceWidth - 4, Class: "e", Lines: []string{translate.Text("resource")}})
+	return append(heads, Words{X: p.resource + resourceWidth - 4, Class: "e", Lines: []string{i18n.Text("resource")}})
 }
 
 // databaseLine is the position of the line of the database.

@@ -41,7 +41,8 @@ func TestColoursHaveContrast(t *testing.T) {
 				require.NoError(t, err)
 				rgb[i] = float64(value) / 255
 			}
-			switch light[parts[1]] = luminance(rgb); parts[1] {
+			light[parts[1]] = luminance(rgb)
+			switch parts[1] {
 			case "back":
 				back = rgb
 			case "bad":

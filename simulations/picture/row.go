@@ -6,7 +6,7 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Row is one step: its words, which the list beside the picture also shows, and its shapes.
@@ -50,15 +50,15 @@ func (r Row) Clock() string { return trace.Seconds(r.At) }
 func (r Row) Title() string {
 	switch r.Kind {
 	case trace.LeaseEnded:
-		return translate.Text("the lease ends")
+		return i18n.Text("the lease ends")
 	case trace.StillFree:
-		return translate.Text("the lock is still free")
+		return i18n.Text("the lock is still free")
 	}
 	return r.Action
 }
 
 // Break says how the step breaks a promise: "was B's"; "" if it breaks none.
-func (r Row) Break() string { return translate.Text(r.Conflict.String()) }
+func (r Row) Break() string { return r.Conflict.String() }
 
 // belief is written where a client begins to believe wrongly that it holds the lock.
 const belief = "thinks it has it"
@@ -102,7 +102,7 @@ func (p plan) below(r *Row, before trace.Event, text Words, next int, words []st
 		words = append(words, p.lines("→ "+r.Result)...)
 	}
 	if misleads(before, r.Event, r.Actor) {
-		words = append(words, translate.Text(belief))
+		words = append(words, i18n.Text(belief))
 	}
 	r.write(text, next, words)
 	next += line * len(words)
@@ -116,7 +116,7 @@ func (p plan) below(r *Row, before trace.Event, text Words, next int, words []st
 	}
 	for _, other := range p.clients {
 		if other != r.Actor && misleads(before, r.Event, other) {
-			r.write(Words{X: p.lane(other) + p.indent}, aside, []string{translate.Text(belief)})
+			r.write(Words{X: p.lane(other) + p.indent}, aside, []string{i18n.Text(belief)})
 			next = max(next, aside+line)
 		}
 	}

@@ -3,11 +3,12 @@ package picture
 import (
 	"bytes"
 	_ "embed"
+	"fmt"
 	"html/template"
 	"strings"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Style is the CSS of a picture. Its colours are variables, which Light and Dark define.
@@ -27,8 +28,10 @@ var (
 var source string
 
 // Templates has the template "inline", for a Picture in a page that has Style, and "hatches", which that
-// page needs once.
-var Templates = template.Must(template.New("").Parse(source))
+// page needs once. Their function "text" translates a message, which must be a literal, and formats its arguments.
+var Templates = template.Must(template.New("").Funcs(template.FuncMap{"text": localize}).Parse(source))
+
+func localize(message string, args ...any) string { return fmt.Sprintf(i18n.Lookup(message), args...) }
 
 // fileTemplates are a copy, because templates cannot be cloned for a page after they have been executed.
 var fileTemplates = template.Must(Templates.Clone())
@@ -50,14 +53,11 @@ type Page struct {
 }
 
 // Result is the verdict in the language of the output.
-func (p Page) Result() string { return translate.Text(p.Verdict) }
+func (p Page) Result() string { return i18n.Lookup(p.Verdict) }
 
 // Description is for readers who cannot see the picture.
 func (p Page) Description() string {
-	if translate.Chinese() {
-		return p.Title + "：" + p.Result() + "。" + p.Sentence
-	}
-	return p.Title + ": " + p.Verdict + ". " + p.Sentence
+	return i18n.Sprintf("%s: %s. %s", p.Title, p.Result(), p.Sentence)
 }
 
 // File returns a picture as an SVG file. The colours are Light or Dark.

@@ -2,7 +2,6 @@ package report
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"redislocklab/simulations"
@@ -13,8 +12,8 @@ import (
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Game is a lock that the reader can break in the browser. game.js plays it.
@@ -55,7 +54,7 @@ func Games(t *testing.T) (all []Game) {
 	for _, lock := range simulations.Stages() {
 		promise := promiseToBreak(t, lock)
 		g := Game{
-			Lock: lock.Name, Promise: string(promise) + ": " + translate.Text(promise.Meaning()),
+			Lock: lock.Name, Promise: string(promise) + ": " + i18n.Lookup(promise.Meaning()),
 			Command: commands.Make("replay", commands.Stage(lock.Name), exampleSchedule, "", string(promise)),
 		}
 		for _, state := range explorer.StateGraph(t, lock, explorer.Bounds{Check: []judge.Invariant{promise}}) {
@@ -95,7 +94,12 @@ func moveOf(step explorer.GraphStep) gameMove {
 
 func wordsOf(e trace.Event) string {
 	if e.Kind == trace.LeaseEnded {
-		return translate.Text("lease ends")
+		return i18n.Text("lease ends")
 	}
-	return strings.Replace(strings.TrimLeft(drawing.Words(e), "|: "), " -> ", " → ", 1)
+	e.Against = 0 // the other event is not in this trace
+	step := drawing.Steps(trace.Trace{e})[0]
+	if step.Result == "" {
+		return step.Action
+	}
+	return step.Action + " → " + step.Result
 }

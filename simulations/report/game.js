@@ -9,16 +9,16 @@ const games = JSON.parse(byID('games')?.textContent ?? '[]');
 function parseGame(fragment) {
   if (!fragment.startsWith('play=')) return undefined;
   const { play, moves = '', ...others } = parseParameters(fragment);
-  if (Object.keys(others).length) throw Error(`“${Object.keys(others)[0]}” is not a parameter of the game`);
+  if (Object.keys(others).length) throw Error(localize('“%s” is not a parameter of the game', Object.keys(others)[0]));
   const game = games.find(({ lock }) => lock === play);
-  if (!game) throw Error(`there is no game with the lock “${play}”`);
+  if (!game) throw Error(localize('there is no game with the lock “%s”', play));
   const steps = moves.match(/[A-D]\d*|t/g) ?? [], path = [], notes = [];
-  if (steps.join('') !== moves) throw Error(`“${moves}” is not a list of moves`);
+  if (steps.join('') !== moves) throw Error(localize('“%s” is not a list of moves', moves));
   let at = 0;
   for (const [i, step] of steps.entries()) {
     const move = game.states[at].moves?.find(candidate => candidate.step === step);
     if (!move) {
-      notes.push(`Move ${i + 1}, “${step}”, is not possible in this version of the game. You see the game before that move.`);
+      notes.push(localize('Move %s, “%s”, is not possible in this version of the game. You see the game before that move.', i + 1, step));
       break;
     }
     path.push(move);
@@ -68,11 +68,11 @@ function showGame(played) {
   if (state.broken) rows.at(-1).className = 'conflict';
   byID('game-run').tBodies[0].replaceChildren(...rows);
   byID('game-run').hidden = rows.length === 0;
-  byID('game-moves').replaceChildren(state.moves ? 'Next step: ' : '', ...(state.moves ?? []).map(move => moveButton(move, gameFragment(game, [...path, move]))));
+  byID('game-moves').replaceChildren(state.moves ? localize('Next step: ') : '', ...(state.moves ?? []).map(move => moveButton(move, gameFragment(game, [...path, move]))));
   const status = byID('game-status');
   status.className = state.broken ? 'BROKEN' : '';
-  status.textContent = state.broken ? `${state.broken} You have won with ${path.length} moves.`
-    : state.moves ? '' : 'Both processes have finished, and the promise is kept. Undo some moves.';
+  status.textContent = state.broken ? localize('%s You have won with %s moves.', state.broken, path.length)
+    : state.moves ? '' : localize('Both processes have finished, and the promise is kept. Undo some moves.');
   byID('game-undo').disabled = byID('game-restart').disabled = path.length === 0;
   byID('game-hint').disabled = byID('game-solve').disabled = Boolean(state.broken);
 }
@@ -113,8 +113,8 @@ if (games.length) {
   byID('game-restart').addEventListener('click', () => { location.hash = gameFragment(currentGame().game, []); });
   byID('game-hint').addEventListener('click', () => {
     const { game, at } = currentGame(), solution = solve(game, at);
-    byID('game-status').textContent = solution ? `Moves to the win: ${solution.length}. The next one: ${solution[0].does}.`
-      : 'The promise cannot be broken from here. Undo some moves.';
+    byID('game-status').textContent = solution ? localize('Moves to the win: %s. The next one: %s.', solution.length, solution[0].does)
+      : localize('The promise cannot be broken from here. Undo some moves.');
   });
   byID('game-solve').addEventListener('click', () => {
     const { game, path, at } = currentGame(), rest = solve(game, at);

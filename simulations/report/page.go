@@ -11,6 +11,7 @@ import (
 	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
+	"encoding/json"
 	"fmt"
 	"html/template"
 	"io"
@@ -18,10 +19,11 @@ import (
 	"strings"
 
 	"redislocklab/simulations/picture"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
-// Page is the content of the page.
+// Page is the content of the page. Its texts are in the language of the output; the title of a table may also be a message
+// of i18n.Mark.
 type Page struct {
 	Title      string      // "": it is about the locks of the lab
 	Summary    []string    // paragraphs at the top: what a verdict means
@@ -66,15 +68,32 @@ func pageTemplates() *template.Template {
 	functions := template.FuncMap{
 		"inc":   func(i int) int { return i + 1 },
 		"parts": func(name string) []string { return strings.SplitAfter(name, "_") }, // where a heading may break
-		"text":  func(english any) string { return translate.Text(fmt.Sprint(english)) },
+
+		// The templates of picture also have "text", which is i18n.Sprintf. "markup" is for a message with tags.
+		"markup": func(message string) template.HTML { return template.HTML(i18n.Lookup(message)) },
+		"lookup": func(marked any) string { return i18n.Lookup(fmt.Sprint(marked)) },
+		"textIn": i18n.TextIn,
 	}
-	return template.Must(template.Must(picture.Templates.Clone()).Funcs(functions).New("page").Parse(inLanguage(pageTemplate + gameTemplate + shopTemplate)))
+	return template.Must(template.Must(picture.Templates.Clone()).Funcs(functions).New("page").Parse(pageTemplate + gameTemplate + shopTemplate))
+}
+
+// script returns the script of the page, after the translations of its messages.
+func script() string {
+	source := stateScript + gameScript + shopScript + pageScript
+	translations := map[string]string{}
+	for _, message := range i18n.ScriptMessages(source) {
+		if translation := i18n.Lookup(message); translation != message {
+			translations[message] = translation
+		}
+	}
+	table, _ := json.Marshal(translations) // it cannot fail for strings, and escapes "<"
+	return fmt.Sprintf("'use strict';\nconst translations = %s;\n%s", table, source)
 }
 
 // Write writes the page as HTML. All texts of the runs are escaped.
 func (p Page) Write(out io.Writer) error {
 	colours := fmt.Sprintf(":root { %s }\n@media (prefers-color-scheme: dark) { :root { %s } }\n", picture.Light, picture.Dark)
-	script := inLanguage(stateScript + gameScript + shopScript + pageScript)
+	script := script()
 	hash := sha256.Sum256([]byte(script))
 	return pageTemplates().ExecuteTemplate(out, "page", struct {
 		Page

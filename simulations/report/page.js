@@ -10,7 +10,7 @@ function render() {
   showGame(game);
   const { shown = [] } = view, { notes = [] } = game ?? view;
   byID('error').hidden = error === '';
-  byID('error').textContent = error && `This address is not valid: ${error}.`;
+  byID('error').textContent = error && localize('This address is not valid: %s.', error);
   byID('note').textContent = notes.join(' ');
   byID('note').hidden = notes.length === 0;
   byID('legend').hidden = shown.length === 0;
@@ -96,14 +96,14 @@ function describe(view, divergence) {
   const { shown, rows, current } = view, marked = markedRow(view);
   const texts = shown.map((run, side) => {
     const latest = run.steps[rows.slice(0, marked).findLast(row => row[side] !== undefined)?.[side]];
-    if (!latest) return `${run.name}: nothing yet`;
-    const owner = latest.owner === '–' ? 'The lock is free.' : `${latest.owner} holds the lock.`;
+    if (!latest) return localize('%s: nothing yet', run.name);
+    const owner = latest.owner === '–' ? localize('The lock is free.') : localize('%s holds the lock.', latest.owner);
     const state = run.handler ? outcomeAfter(run, latest) : owner;
-    const ended = latest === run.steps.at(-1) && rows[marked - 1][side] === undefined ? ' This run has ended.' : '';
+    const ended = latest === run.steps.at(-1) && rows[marked - 1][side] === undefined ? ' ' + localize('This run has ended.') : '';
     return `${shown.length > 1 ? `${run.name}, ` : ''}${latest.clock}: ${latest.actor} ${latest.action}. ${state}${ended}`;
   });
-  if (divergence >= 0 && divergence < current) texts.push(`The runs differ from step ${divergence + 1}.`);
-  return [`Step ${current} of ${rows.length}.`, ...texts].join(' ');
+  if (divergence >= 0 && divergence < current) texts.push(localize('The runs differ from step %s.', divergence + 1));
+  return [localize('Step %s of %s.', current, rows.length), ...texts].join(' ');
 }
 
 // breakingRows returns the numbers of the rows in which a run breaks its promise.
@@ -120,7 +120,7 @@ function targetRow({ shown, rows, current }, target) {
 // listComparisons offers the other locks with the same race or schedule, or the other handlers in the same case.
 function listComparisons({ shown: [run, other] }) {
   const others = runs.filter(candidate => candidate !== run && ['race', 'schedule', 'case'].every(key => candidate[key] === run[key]));
-  byID('compare').replaceChildren(new Option(run.handler ? 'no other handler' : 'no other lock', ''),
+  byID('compare').replaceChildren(new Option(run.handler ? localize('no other handler') : localize('no other lock'), ''),
     ...others.map(candidate => new Option(candidate.name, candidate.element.id, false, candidate === other)));
 }
 

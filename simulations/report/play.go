@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Lab runs everything that the lab can show: every race on every lock, an exploration of each lock on one
@@ -24,9 +25,9 @@ func Lab(t *testing.T) Page {
 		races []world.Scenario
 		locks []locks.Subject
 	}{
-		{"The five stages, and the locks beyond them", simulations.Scenarios(), beyond.Columns()},
-		{"More races, for the locks beyond the stages", beyond.Scenarios(), beyond.Subjects()},
-		{"The locks of three articles, as they were printed", simulations.Scenarios(), articles.Subjects()},
+		{i18n.Mark("The five stages, and the locks beyond them"), simulations.Scenarios(), beyond.Columns()},
+		{i18n.Mark("More races, for the locks beyond the stages"), beyond.Scenarios(), beyond.Subjects()},
+		{i18n.Mark("The locks of three articles, as they were printed"), simulations.Scenarios(), articles.Subjects()},
 	} {
 		p.Tables = append(p.Tables, Races(t, table.title, table.races, table.locks))
 	}
@@ -69,7 +70,7 @@ const OneInterleaving = "one interleaving of the steps of the processes"
 // OfExploration returns the run that an exploration of a lock has found.
 func OfExploration(lock locks.Subject, r verdict.Report) Run {
 	return Run{
-		What: OneInterleaving, About: r.Violation.Invariant, Schedule: r.Schedule, Lock: lock.Name,
+		What: i18n.Mark(OneInterleaving), About: r.Violation.Invariant, Schedule: r.Schedule, Lock: lock.Name,
 		Again:  commands.Make("replay", lock.Name, r.Schedule),
 		Report: r,
 	}

@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"html/template"
 	"net/url"
 	"strings"
@@ -10,8 +9,8 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/picture"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Run is the run of a race or of a schedule on a lock.
@@ -52,11 +51,7 @@ func (s Run) Link() template.URL { return template.URL("#" + s.Address()) }
 
 // Name returns the heading of the run.
 func (s Run) Name() string {
-	name := cmp.Or(s.Race, s.Schedule)
-	if translate.Chinese() {
-		return name + "（" + s.Lock + "）"
-	}
-	return name + " on " + s.Lock
+	return i18n.Sprintf("%s on %s", cmp.Or(s.Race, s.Schedule), s.Lock)
 }
 
 // Picture returns the drawing of the whole run, because the address of the page can name any step.
@@ -64,31 +59,31 @@ func (s Run) Picture() picture.Picture { return picture.Of(s.Trace, s.Verdict ==
 
 // Sentence says what happens, what the promise means, and how it was broken.
 func (s Run) Sentence() string {
-	if translate.Chinese() {
-		return s.chineseSentence()
+	what := i18n.Lookup(s.What)
+	if !i18n.Chinese() { // a Chinese sentence may begin with a term such as "key"
+		what = strings.ToUpper(what[:1]) + what[1:]
 	}
-	text := fmt.Sprintf("%s%s.", strings.ToUpper(s.What[:1]), s.What[1:])
 	switch {
 	case s.Verdict == verdict.Broken:
 	case s.About == "":
-		return text + " It breaks no promise of this lock."
+		return i18n.Sprintf("%s. It breaks no promise of this lock.", what)
 	default:
-		return fmt.Sprintf("%s The promise %s is kept: %s", text, s.About, s.About.MeaningIn(s.Trace))
+		return i18n.Sprintf("%s. The promise %s is kept: %s", what, s.About, s.meaning(s.About))
 	}
-	text = fmt.Sprintf("%s The promise %s: %s This run breaks it", text, s.Violation.Invariant, s.Violation.Invariant.MeaningIn(s.Trace))
-	if steps := drawing.Steps(s.Trace); steps[len(steps)-1].Against > 0 {
-		text += fmt.Sprintf(" in steps %d and %d", steps[len(steps)-1].Against, len(steps))
+	promise, steps := s.Violation.Invariant, drawing.Steps(s.Trace)
+	if against := steps[len(steps)-1].Against; against > 0 {
+		return i18n.Sprintf("%s. The promise %s: %s This run breaks it in steps %d and %d: %s.",
+			what, promise, s.meaning(promise), against, len(steps), s.Violation.Text)
 	}
-	return text + ": " + s.Violation.Text + "."
+	return i18n.Sprintf("%s. The promise %s: %s This run breaks it: %s.", what, promise, s.meaning(promise), s.Violation.Text)
 }
 
 // Promise says briefly how a promise was broken, or which promise was kept.
 func (s Run) Promise() string {
-	switch {
-	case s.Verdict == verdict.Broken:
+	if s.Verdict == verdict.Broken {
 		return s.Violation.String()
-	case translate.Chinese():
-		return string(s.About) + "：" + translate.Text(s.About.MeaningIn(s.Trace))
 	}
-	return fmt.Sprintf("%s: %s", s.About, s.About.MeaningIn(s.Trace))
+	return i18n.Sprintf("%s: %s", s.About, s.meaning(s.About))
 }
+
+func (s Run) meaning(promise judge.Invariant) string { return i18n.Lookup(promise.MeaningIn(s.Trace)) }

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"html/template"
 	"strings"
 	"testing"
@@ -11,8 +10,8 @@ import (
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/picture"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // shopRun is one cell of the shop's table: the simplest run that damages the data, or else an example.
@@ -66,18 +65,12 @@ func (r shopRun) Link() template.URL { return template.URL("#" + r.Address()) }
 // Again returns the command that repeats the run.
 func (r shopRun) Again() string { return commands.Make("shop", r.Handler.Name, r.Situation.Name) }
 
-const (
-	simplestDamage = "This is the simplest run that damages the data."
-	oneExample     = "The data is right in all %s runs. This is one of them."
-	noDamage       = "The data is right"
-)
-
 // Sentence says why the page shows this run of the cell.
 func (r shopRun) Sentence() string {
 	if r.Failure != "" {
-		return translate.Text(simplestDamage)
+		return i18n.Text("This is the simplest run that damages the data.")
 	}
-	return translate.Text(fmt.Sprintf(oneExample, drawing.Thousands(r.Runs)))
+	return i18n.Sprintf("The data is right in all %s runs. This is one of them.", drawing.Thousands(r.Runs))
 }
 
 // Outcome describes the data at the end of the run.
@@ -85,5 +78,5 @@ func (r shopRun) Outcome() string {
 	if r.Failure != "" {
 		return "× " + strings.TrimSpace(r.Failure)
 	}
-	return "✓ " + translate.Text(noDamage)
+	return "✓ " + i18n.Text("The data is right")
 }

@@ -2,13 +2,13 @@
 
 // findShopRun returns the run of a handler in a case, or throws an error.
 function findShopRun(situation, handler) {
-  if (!byID('shop')) throw Error('this report has no shop');
-  if (situation === undefined) throw Error('it contains no case');
-  if (handler === undefined) throw Error('it contains no handler');
+  if (!byID('shop')) throw Error(localize('this report has no shop'));
+  if (situation === undefined) throw Error(localize('it contains no case'));
+  if (handler === undefined) throw Error(localize('it contains no handler'));
   const candidates = runs.filter(run => run.case === situation);
-  if (candidates.length === 0) throw Error(`this report has no case “${situation}”`);
+  if (candidates.length === 0) throw Error(localize('this report has no case “%s”', situation));
   const found = candidates.find(run => run.handler === handler);
-  if (!found) throw Error(`this report has no handler “${handler}”`);
+  if (!found) throw Error(localize('this report has no handler “%s”', handler));
   return found;
 }
 
@@ -42,5 +42,5 @@ function showHandler({ element, notes, steps }, isPast, canBeMarked) {
 
 // outcomeAfter describes the data if a step is the last one of its run.
 function outcomeAfter({ element, steps }, step) {
-  return step === steps.at(-1) ? `${element.querySelector('.outcome').textContent}.` : '';
+  return step === steps.at(-1) ? localize('%s.', element.querySelector('.outcome').textContent) : '';
 }

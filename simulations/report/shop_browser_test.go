@@ -9,7 +9,7 @@ import (
 
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/report"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 const shopPause = "case=pause&handler=stage3"
@@ -122,8 +122,8 @@ func TestHandlersCanBeCompared(t *testing.T) {
 
 func TestTheShopInChinese(t *testing.T) {
 	c := startChromium(t)
-	translate.Use("zh")
-	defer translate.Use("")
+	i18n.Use("zh")
+	defer i18n.Use("")
 	handlers, _ := findCell(t, "stage3", "pause")
 	c.setScreen(360, "dark")
 	c.open(write(t, report.ShopPage(t, handlers, shopcheck.Situations()...)), shopPause)

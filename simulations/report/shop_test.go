@@ -8,7 +8,7 @@ import (
 
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/report"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 func findCell(t *testing.T, handler, situation string) ([]shopcheck.Handler, shopcheck.Situation) {
@@ -29,7 +29,7 @@ func content(t *testing.T, page report.Page) string {
 }
 
 func TestShopCell(t *testing.T) {
-	defer translate.Use("")
+	defer i18n.Use("")
 	for _, test := range []struct {
 		language, handler, situation string
 		want                         []string
@@ -45,7 +45,7 @@ func TestShopCell(t *testing.T) {
 		{"zh", "update", "pause", []string{"长时间暂停（条件更新）", "全部 6 次运行", "最多 2 次抢占", "数据库"}},
 		{"zh", "script", "failover", []string{"Redis 丢失最后一次写入", "× 超卖"}},
 	} {
-		translate.Use(test.language)
+		i18n.Use(test.language)
 		handlers, situation := findCell(t, test.handler, test.situation)
 		text := content(t, report.ShopPage(t, handlers, situation))
 		for _, want := range test.want {

@@ -1,5 +1,16 @@
-'use strict';
 const byID = id => document.getElementById(id);
+
+// localize returns a message in the language of the page. The message must be a literal, because page.go adds only the
+// translations of those. As in Go, %s stands for the next argument, and %[2]s for the second one.
+function localize(message, ...values) {
+  let next = 0;
+  return (translations[message] ?? message).replace(/%(?:\[(\d)\])?s/g, (_, number) => {
+    if (number) next = number - 1;
+    return values[next++];
+  });
+}
+
+const enumerate = names => new Intl.ListFormat(document.documentElement.lang, { style: 'narrow' }).format(names);
 
 // The fragment of the URL ("#race=…&lock=…") is the only state of the page. This file finds out what it
 // names, and page.js shows that.
@@ -41,22 +52,22 @@ function parseView(fragment) {
   if (fragment === '' || sections.includes(fragment)) fragment = highlights[0]?.id ?? '';
   if (fragment === '') return {};
   let parameters;
-  try { parameters = parseParameters(fragment); } catch { throw Error(`it cannot be decoded: ${fragment}`); }
+  try { parameters = parseParameters(fragment); } catch { throw Error(localize('it cannot be decoded: %s', fragment)); }
   const unknown = Object.keys(parameters).find(name => !parameterNames.includes(name));
-  if (unknown !== undefined) throw Error(`“${unknown}” is not a parameter; the parameters are ${parameterNames.join(', ')}`);
-  if (Object.keys(parameters).length < fragment.split('&').length) throw Error('a parameter occurs twice');
+  if (unknown !== undefined) throw Error(localize('“%s” is not a parameter; the parameters are %s', unknown, enumerate(parameterNames)));
+  if (Object.keys(parameters).length < fragment.split('&').length) throw Error(localize('a parameter occurs twice'));
   const { race, schedule, lock, handler, beside, step } = parameters;
-  if (race !== undefined && schedule !== undefined) throw Error('it contains both a race and a schedule');
+  if (race !== undefined && schedule !== undefined) throw Error(localize('it contains both a race and a schedule'));
   const inShop = 'case' in parameters || 'handler' in parameters;
-  if (inShop && (race ?? schedule ?? lock) !== undefined) throw Error('a run of the shop has no race, schedule or lock');
+  if (inShop && (race ?? schedule ?? lock) !== undefined) throw Error(localize('a run of the shop has no race, schedule or lock'));
   const find = name => inShop ? findShopRun(parameters.case, name) : findRun(race, schedule, name);
   const notes = [], substitute = findSubstitute(schedule, lock);
   if (substitute) {
-    notes.push(`This report has the schedule ${substitute.schedule} instead of ${schedule}. To add that one: make report STAGE=${lock} SCHEDULE=${schedule}`);
+    notes.push(localize('This report has the schedule %[1]s instead of %[2]s. To add that one: make report STAGE=%[3]s SCHEDULE=%[2]s', substitute.schedule, schedule, lock));
     return viewAt([substitute], undefined, notes);
   }
   const shown = [find(lock ?? handler)];
-  if (beside === shown[0].name) throw Error(`${beside} cannot be compared with itself`);
+  if (beside === shown[0].name) throw Error(localize('%s cannot be compared with itself', beside));
   if (beside !== undefined) shown.push(find(beside));
   return viewAt(shown, step, notes);
 }
@@ -64,8 +75,8 @@ function parseView(fragment) {
 // viewAt returns the view of runs at a step. For a step after their end, and without a step, that is the last one.
 function viewAt(shown, step, notes) {
   const rows = mergeSteps(shown), wanted = step === undefined ? rows.length : Number(step);
-  if (!(Number.isInteger(wanted) && wanted >= 1)) throw Error(`there is no step “${step}”; the steps are 1 to ${rows.length}`);
-  if (wanted > rows.length) notes.push(`There is no step ${wanted} in this version of the run. You see the last one, step ${rows.length}.`);
+  if (!(Number.isInteger(wanted) && wanted >= 1)) throw Error(localize('there is no step “%s”; the steps are 1 to %s', step, rows.length));
+  if (wanted > rows.length) notes.push(localize('There is no step %s in this version of the run. You see the last one, step %s.', wanted, rows.length));
   return { shown, rows, current: Math.min(wanted, rows.length), notes };
 }
 
@@ -84,12 +95,12 @@ function findRun(race, schedule, lock) {
   const candidates = runs.filter(run => schedule === undefined ? run.race === race : run.schedule === schedule);
   const found = candidates.find(run => !run.handler && run.lock === lock);
   if (found) return found;
-  if (race === undefined && schedule === undefined) throw Error('it contains neither a race nor a schedule');
-  if (lock === undefined) throw Error('it contains no lock');
-  if (!runs.some(run => run.lock === lock)) throw Error(`this report has no lock “${lock}”`);
-  if (race !== undefined) throw Error(candidates.length ? `${race} does not apply to ${lock}` : `this report has no race “${race}”`);
-  if (!isSchedule(schedule)) throw Error(`“${schedule}” is not a schedule`);
-  throw Error(`“${schedule}” on ${lock} is not in this report; make report STAGE=${lock} SCHEDULE=${schedule} adds it`);
+  if (race === undefined && schedule === undefined) throw Error(localize('it contains neither a race nor a schedule'));
+  if (lock === undefined) throw Error(localize('it contains no lock'));
+  if (!runs.some(run => run.lock === lock)) throw Error(localize('this report has no lock “%s”', lock));
+  if (race !== undefined) throw Error(candidates.length ? localize('%s does not apply to %s', race, lock) : localize('this report has no race “%s”', race));
+  if (!isSchedule(schedule)) throw Error(localize('“%s” is not a schedule', schedule));
+  throw Error(localize('“%[1]s” on %[2]s is not in this report; make report STAGE=%[2]s SCHEDULE=%[1]s adds it', schedule, lock));
 }
 
 // mergeSteps merges the steps of one or two runs into one timeline. Each row has one element per run: the

@@ -13,6 +13,8 @@ import (
 	"regexp"
 	"runtime"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Find returns the folder of the lab's go.mod: that of the clone that contains dir, or else that of the source code
@@ -49,11 +51,7 @@ func cloneAround(path string) string {
 	return path
 }
 
-var (
-	errNoSource = errors.New("this command needs the source code of the lab: run it in a clone of the repository")
-	errRemoved  = "this command needs the source code of the lab, which is no longer in %s: run it in a clone of the repository, " +
-		"or install the program from a new clone"
-)
+var errNoSource error = i18n.Error("this command needs the source code of the lab: run it in a clone of the repository")
 
 // builtFrom returns the lab's folder from the path of this file, as the compiler has recorded it.
 func builtFrom(self, dir string) (string, error) {
@@ -63,7 +61,8 @@ func builtFrom(self, dir string) (string, error) {
 	}
 	root := filepath.Dir(filepath.Dir(folder))
 	if !IsLab(root) {
-		return "", fmt.Errorf(errRemoved, root)
+		return "", i18n.Errorf("this command needs the source code of the lab, which is no longer in %s: "+
+			"run it in a clone of the repository, or install the program from a new clone", root)
 	}
 	return root, nil
 }

@@ -9,43 +9,42 @@ import (
 	"strings"
 
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
-const (
-	acquired = "acquired"
-	busy     = "busy"
-	renewed  = "renewed"
-	released = "released"
-	notOurs  = "not ours"
+var (
+	acquired = i18n.Mark("acquired")
+	busy     = i18n.Mark("busy")
+	renewed  = i18n.Mark("renewed")
+	released = i18n.Mark("released")
+	notOurs  = i18n.Mark("not ours")
 )
 
 // Explain returns the event as a reader sees it, in the language of the output: its script has a name, its command lacks
 // options that do not matter, and its reply is the meaning. known is false if the event is returned as it is.
 func Explain(e trace.Event) (explained trace.Event, known bool) {
 	c, meaning := &e.Command, ""
-	own := e.Actor + "'s"
 	script, isScript := scriptOf(*c)
 	switch {
 	case isScript:
 		c.Script, meaning = path.Base(script.file), script.meaning(c.Reply.Text)
 	case c.Name == "publish" && c.Reply.Text == "1":
-		meaning = "1 receiver"
+		meaning = i18n.Text("1 receiver")
 	case c.Name == "publish" && number.MatchString(c.Reply.Text):
-		meaning = c.Reply.Text + " receivers"
+		meaning = i18n.Sprintf("%s receivers", c.Reply.Text)
 	case len(c.Args) == 0 || !lockKey.MatchString(c.Args[0]):
 		return e, false
 	case c.Name == "set" && hasOption(*c, "NX"):
-		meaning = explainSet(c, own)
+		meaning = explainSet(c, e.Actor)
 	case c.Name == "get" && tokenLabel.MatchString(c.Reply.Text):
-		meaning = c.Reply.Text + " token"
-	case c.Name == "delex" && len(c.Args) == 3 && strings.EqualFold(c.Args[1], "IFEQ") && c.Args[2] == own:
+		meaning = i18n.Sprintf("%s's token", c.Reply.Text[:1])
+	case c.Name == "delex" && len(c.Args) == 3 && strings.EqualFold(c.Args[1], "IFEQ") && c.Args[2] == e.Actor+"'s":
 		meaning = oneOrZero(released, notOurs)(c.Reply.Text)
 	default:
 		return e, false
 	}
 	if answered := e.Kind == trace.Carried || e.Kind == trace.Published; answered && !c.Reply.Error && meaning != "" {
-		c.Reply = trace.Reply{Text: translate.Text(meaning)}
+		c.Reply = trace.Reply{Text: meaning}
 	}
 	return e, true
 }
@@ -58,10 +57,10 @@ var (
 
 // explainSet simplifies a SET with NX, and returns the meaning of its reply. The option GET matters only if it finds a
 // token of the process itself. That token may be an earlier one, so the reply does not tell whether the lock is acquired.
-func explainSet(c *trace.Command, own string) (meaning string) {
+func explainSet(c *trace.Command, actor string) (meaning string) {
 	gets := hasOption(*c, "GET")
-	if gets && c.Reply.Text == own {
-		return own + " token"
+	if gets && c.Reply.Text == actor+"'s" {
+		return i18n.Sprintf("%s's token", actor)
 	}
 	options := slices.DeleteFunc(slices.Clone(c.Args[2:]), func(option string) bool {
 		return strings.EqualFold(option, "NX") || strings.EqualFold(option, "GET")
@@ -70,9 +69,9 @@ func explainSet(c *trace.Command, own string) (meaning string) {
 	isNil := c.Reply.Nil || c.Reply.Text == "nil"
 	switch {
 	case gets && isNil, !gets && c.Reply.Text == "OK":
-		return acquired
+		return i18n.Lookup(acquired)
 	case gets, isNil:
-		return busy
+		return i18n.Lookup(busy)
 	}
 	return ""
 }

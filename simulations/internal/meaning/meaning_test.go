@@ -13,7 +13,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // leaseAfter is the lease that the judge has seen on a server after an event.
@@ -26,7 +26,7 @@ func leaseAfter(e trace.Event, node string) trace.Lease {
 
 // For every lock of the lab and every race, each reply has a meaning, and it agrees with what Redis stores.
 func TestMeaningsAgreeWithTheOwner(t *testing.T) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	seen := map[string]bool{}
 	for _, lock := range slices.Concat(simulations.Stages(), beyond.Subjects()) {
 		runner := simulations.NewRunner(lock)
@@ -41,7 +41,7 @@ func TestMeaningsAgreeWithTheOwner(t *testing.T) {
 				}
 			}
 			for _, language := range []string{"zh", ""} {
-				translate.Use(language)
+				i18n.Use(language)
 				for line := range strings.Lines(drawing.Lanes(run)) {
 					require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 78, line)
 				}

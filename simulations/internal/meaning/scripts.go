@@ -8,9 +8,10 @@ import (
 	"time"
 
 	"redislocklab/simulations/trace"
+	"redislocklab/simulations/internal/i18n"
 )
 
-// replies returns the meaning of a script's reply; "" if it has none.
+// replies returns the meaning of a script's reply, in the language of the output; "" if it has none.
 type replies func(reply string) string
 
 type script struct {
@@ -31,7 +32,7 @@ var labScripts = map[string]script{
 }
 
 func oneOrZero(one, zero string) replies {
-	return func(reply string) string { return map[string]string{"1": one, "0": zero}[reply] }
+	return func(reply string) string { return i18n.Lookup(map[string]string{"1": one, "0": zero}[reply]) }
 }
 
 // zeroOrWait explains 0, perhaps with a fencing token, or the milliseconds until the next attempt. These are a few more
@@ -43,16 +44,16 @@ func zeroOrWait(reply string) string {
 	case err != nil:
 		return ""
 	case wait == 0 && fenced:
-		return acquired + ", #" + fence
+		return i18n.Sprintf("acquired, #%s", fence)
 	case wait == 0:
-		return acquired
+		return i18n.Lookup(acquired)
 	}
 	precision := 100 * time.Millisecond
 	if wait < 1000 {
 		precision = 10 * time.Millisecond
 	}
 	left := (time.Duration(wait) * time.Millisecond).Round(precision)
-	return busy + ", " + trace.Seconds(left) + " left"
+	return i18n.Sprintf("busy, %s left", trace.Seconds(left))
 }
 
 // scriptOf finds the lab's script that a command runs.
