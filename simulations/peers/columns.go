@@ -9,6 +9,7 @@ import (
 	"github.com/redis/rueidis"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
@@ -32,17 +33,17 @@ func (c column) inRealTime(race world.Scenario) bool {
 // columns returns the libraries in Go.
 func columns() []column {
 	return []column{
-		{heading: "redis-|lock|default", Subject: locks.Subject{Name: "redislock default", New: func(c redis.UniversalClient, n string) locks.Locker { return NewRedislock(c, n) }}},
-		{heading: "redis-|lock|tuned", Subject: locks.Subject{Name: "redislock tuned", New: func(c redis.UniversalClient, n string) locks.Locker { return NewCarefulRedislock(c, n) }}},
-		{heading: "redsync|default", Subject: locks.Subject{Name: "redsync default", NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewRedsync(crashablePools(c), n) }}},
-		{heading: "redsync|tuned", Subject: locks.Subject{Name: "redsync tuned", NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
-		{heading: "redsync|on 3|servers", Subject: locks.Subject{Name: "redsync on 3 servers", Nodes: 3, NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
-		{heading: "rueidis-|lock|without|tracking", Subject: locks.Subject{Name: "rueidislock without tracking", Key: rueidislockKey, New: func(c redis.UniversalClient, n string) locks.Locker {
+		{heading: i18n.Mark("redis-|lock|default"), Subject: locks.Subject{Name: i18n.Mark("redislock default"), New: func(c redis.UniversalClient, n string) locks.Locker { return NewRedislock(c, n) }}},
+		{heading: i18n.Mark("redis-|lock|tuned"), Subject: locks.Subject{Name: i18n.Mark("redislock tuned"), New: func(c redis.UniversalClient, n string) locks.Locker { return NewCarefulRedislock(c, n) }}},
+		{heading: i18n.Mark("redsync|default"), Subject: locks.Subject{Name: i18n.Mark("redsync default"), NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewRedsync(crashablePools(c), n) }}},
+		{heading: i18n.Mark("redsync|tuned"), Subject: locks.Subject{Name: i18n.Mark("redsync tuned"), NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
+		{heading: i18n.Mark("redsync|on 3|servers"), Subject: locks.Subject{Name: i18n.Mark("redsync on 3 servers"), Nodes: 3, NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
+		{heading: i18n.Mark("rueidis-|lock|without|tracking"), Subject: locks.Subject{Name: i18n.Mark("rueidislock without tracking"), Key: rueidislockKey, New: func(c redis.UniversalClient, n string) locks.Locker {
 			lock := NewRueidislock(rueidis.ClientOption{DisableCache: true}, n)
 			lock.Options.ClientBuilder = bridgeWithoutTracking(c)
 			return lock
 		}}},
-		{heading: "rueidis-|lock|with|tracking", Subject: locks.Subject{Name: "rueidislock with tracking", Key: rueidislockKey}, needsServer: true},
+		{heading: i18n.Mark("rueidis-|lock|with|tracking"), Subject: locks.Subject{Name: i18n.Mark("rueidislock with tracking"), Key: rueidislockKey}, needsServer: true},
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"os"
 	"strings"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 const documents = "../docs/" // from the folder in which make peers and make bench run
@@ -24,9 +24,9 @@ func Save[T string | func() string](document, block string, text T) error {
 }
 
 func savePage(page, block string, write func() string) error {
-	defer translate.Use(translate.Language())
+	defer i18n.Use(i18n.Language())
 	for _, version := range []struct{ language, suffix string }{{"en", ".md"}, {"zh", ".zh-CN.md"}} {
-		translate.Use(version.language)
+		i18n.Use(version.language)
 		if err := SaveBlock(documents+page+version.suffix, block, write()); err != nil {
 			return err
 		}

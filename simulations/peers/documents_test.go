@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Save is assignable to both of its released signatures.
@@ -24,7 +24,7 @@ func TestSaveAcceptsAStringOrAFunction(t *testing.T) {
 	t.Chdir(dir + "/peers")
 
 	require.NoError(t, Save("README.md", "costs", "new\n"))
-	require.NoError(t, Save("page", "costs", translate.Language))
+	require.NoError(t, Save("page", "costs", i18n.Language))
 	require.ErrorContains(t, Save("README.md", "missing", "new\n"), "has no block")
 	for path, want := range map[string]string{
 		"README.md":             "```text\nnew\n```\n",

@@ -1,6 +1,10 @@
 package peers
 
-import "strings"
+import (
+	"strings"
+
+	"redislocklab/simulations/internal/i18n"
+)
 
 // features says what each lock offers. peers_test.go checks what a run can show.
 type features struct {
@@ -16,8 +20,13 @@ func (f features) String() string { return f.table().String() + "\n" + describe(
 
 func (f features) table() Table {
 	table := Table{Headings: f.headings}
+	words := map[string]string{"yes": i18n.TextIn("feature", "yes"), "no": i18n.TextIn("feature", "no")}
 	for _, row := range f.rows {
-		table.Rows = append(table.Rows, append([]string{row.name}, strings.Fields(row.locks)...))
+		cells := []string{row.name}
+		for _, cell := range strings.Fields(row.locks) {
+			cells = append(cells, words[cell])
+		}
+		table.Rows = append(table.Rows, cells)
 	}
 	return table
 }
@@ -34,30 +43,50 @@ func (f features) of(name string) []string {
 
 // goFeatures has the locks of the lab, and the libraries in Go with the settings that a careful user would choose.
 var goFeatures = features{
-	headings: []string{"1", "2", "3", "4", "5", "fen-|ced", "quo-|rum", "na-|tive", "redis-|lock|tuned", "redsync|tuned", "rueidis-|lock"},
+	headings: []string{"1", "2", "3", "4", "5", "fen-|ced", "quo-|rum", "na-|tive", i18n.Mark("redis-|lock|tuned"), i18n.Mark("redsync|tuned"), "rueidis-|lock"},
 	rows: []feature{
-		{"try", "yes yes yes yes yes yes yes yes yes yes yes"},
-		{"wait", "no no no yes yes yes no no yes yes yes"},
-		{"time limit", "no no no yes yes yes no no no yes yes"},
-		{"wake-up", "no no no yes yes yes no no no no yes"},
-		{"renewal", "no no no no yes yes yes no no no yes"},
-		{"reports loss", "no no no no yes yes yes no no yes no"},
-		{"fencing token", "no no no no no yes no no no no no"},
-		{"several servers", "no no no no no no yes no no yes no"},
+		{i18n.Mark("try"), "yes yes yes yes yes yes yes yes yes yes yes"},
+		{i18n.Mark("wait"), "no no no yes yes yes no no yes yes yes"},
+		{i18n.Mark("time limit"), "no no no yes yes yes no no no yes yes"},
+		{i18n.Mark("wake-up"), "no no no yes yes yes no no no no yes"},
+		{i18n.Mark("renewal"), "no no no no yes yes yes no no no yes"},
+		{i18n.Mark("reports loss"), "no no no no yes yes yes no no yes no"},
+		{i18n.Mark("fencing token"), "no no no no no yes no no no no no"},
+		{i18n.Mark("several servers"), "no no no no no no yes no no yes no"},
 		{"Cluster", "yes yes yes yes yes yes no yes yes yes yes"},
-		{"lost reply", "no no no yes yes yes yes no yes yes yes"},
-		{"cancel", "no no no yes yes yes yes no no no yes"},
-		{"double release", "yes yes yes yes yes yes yes yes yes yes no"},
+		{i18n.Mark("lost reply"), "no no no yes yes yes yes no yes yes yes"},
+		{i18n.Mark("cancel"), "no no no yes yes yes yes no no no yes"},
+		{i18n.Mark("double release"), "yes yes yes yes yes yes yes yes yes yes no"},
 	},
 	notes: []note{
-		{"time limit", "A wait ends when its context ends or, on a slow network, when the reply to the last command arrives. With rueidislock, cancel the context, because a deadline also ends the lock (lock.go:260-265)."},
-		{"wake-up", "A release wakes a waiter. Without it, waiters poll."},
-		{"renewal", "The library renews the lease by itself."},
-		{"reports loss", "The lock reports its loss before another process can acquire it. rueidislock does so too late (see partition). With redsync tuned, the caller creates a context that ends at Until."},
-		{"several servers", "The lock uses several independent servers."},
-		{"Cluster", "The lock is one key, and a Cluster client works."},
-		{"lost reply", "A lost reply does not lock out the process: its next attempt recognizes its own lock, or the lock was released. redislock tuned needs a token of the caller."},
-		{"cancel", "A cancelled attempt returns immediately, and leaves no key."},
-		{"double release", "A second release returns an error. In rueidislock, a release returns nothing."},
+		{i18n.Mark("time limit"), i18n.Mark("A wait ends when its context ends or, on a slow network, when the reply to the last command arrives. With rueidislock, cancel the context, because a deadline also ends the lock (lock.go:260-265).")},
+		{i18n.Mark("wake-up"), i18n.Mark("A release wakes a waiter. Without it, waiters poll.")},
+		{i18n.Mark("renewal"), i18n.Mark("The library renews the lease by itself.")},
+		{i18n.Mark("reports loss"), i18n.Mark("The lock reports its loss before another process can acquire it. rueidislock does so too late (see partition). With redsync tuned, the caller creates a context that ends at Until.")},
+		{i18n.Mark("several servers"), i18n.Mark("The lock uses several independent servers.")},
+		{"Cluster", i18n.Mark("The lock is one key, and a Cluster client works.")},
+		{i18n.Mark("lost reply"), i18n.Mark("A lost reply does not lock out the process: its next attempt recognizes its own lock, or the lock was released. redislock tuned needs a token of the caller.")},
+		{i18n.Mark("cancel"), i18n.Mark("A cancelled attempt returns immediately, and leaves no key.")},
+		{i18n.Mark("double release"), i18n.Mark("A second release returns an error. In rueidislock, a release returns nothing.")},
+	},
+}
+
+// programFeatures has the columns of the table of verdicts.
+var programFeatures = features{
+	headings: headingsOf(programColumns()),
+	rows: []feature{
+		{i18n.Mark("wait"), "yes yes yes yes yes yes"},
+		{i18n.Mark("time limit"), "no no no no no no"},
+		{i18n.Mark("wake-up"), "yes yes yes yes no no"},
+		{i18n.Mark("renewal"), "no yes no yes no no"},
+		{i18n.Mark("reports loss"), "no no no no no no"},
+		{i18n.Mark("fencing token"), "no no yes yes no no"},
+		{i18n.Mark("several servers"), "no no no no no yes"},
+		{"Cluster", "yes yes yes yes yes yes"},
+		{i18n.Mark("lost reply"), "no no no no no yes"},
+	},
+	notes: []note{
+		{i18n.Mark("time limit"), i18n.Mark("All but redlock have one, but exceed it on a slow network.")},
+		{i18n.Mark("several servers"), i18n.Mark("redlock can use several independent servers. This was not tested.")},
 	},
 }

@@ -7,7 +7,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // group is a part of the output, and has a section in the page about other libraries.
@@ -17,24 +17,29 @@ type group struct {
 	columns  []column
 	legend   []note // the settings of the columns
 	about    string // what else the reader has to know about the table
-	findings []note
+	findings []finding
 	features features
 }
 
 // groups returns what make peers prints.
 func groups() []group {
 	return []group{
-		{"go", "Libraries in Go", columns(), goLegend, aboutExplorations, goFindings, goFeatures},
-		{"languages", "Libraries in other languages", programColumns(), programLegend, aboutPrograms, programFindings, programFeatures},
+		{"go", i18n.Mark("Libraries in Go"), columns(), goLegend, aboutExplorations, goFindings, goFeatures},
+		{"languages", i18n.Mark("Libraries in other languages"), programColumns(), programLegend, aboutPrograms, programFindings, programFeatures},
 	}
 }
 
 // output has the results of a group.
 type output struct {
 	group      group
-	verdicts   Table
+	results    map[string][]result
 	text       string // all tables with their explanations
 	incomplete bool   // a race was not run
+}
+
+// markdown returns the table of verdicts for the page.
+func (o output) markdown() string {
+	return withMarks(verdictTable(o.group.columns, o.results)).Markdown()
 }
 
 // runGroups runs every race on every library.
@@ -52,23 +57,23 @@ func runGroups(t *testing.T) (outputs []output) {
 		}
 		from += len(g.columns)
 		incomplete := len(notRunReasons(g.columns, own)) > 0
-		outputs = append(outputs, output{g, verdictTable(g.columns, own), g.describe(own), incomplete})
+		outputs = append(outputs, output{g, own, g.describe(own), incomplete})
 	}
 	return outputs
 }
 
 func (g group) describe(results map[string][]result) string {
-	title := func(text string) string { return "\n" + translate.Text(text) + "\n\n" }
+	title := func(text string) string { return "\n" + text + "\n\n" }
 	return verdictTable(g.columns, results).String() + "\n" + describe(slices.Concat(verdictLegend, notRunReasons(g.columns, results), g.legend)) +
-		"\n" + drawing.Fill(80, translate.Text(g.about)) + title("What the libraries do not promise:") + describeLimitations(g.columns) +
-		title("Reasons, in the code of the libraries:") + describe(g.findings) +
-		title("Features:") + g.features.String()
+		"\n" + drawing.Fill(80, i18n.Lookup(g.about)) + title(i18n.Text("What the libraries do not promise:")) + describeLimitations(g.columns) +
+		title(i18n.Text("Reasons, in the code of the libraries:")) + describe(notesOf(g.findings)) +
+		title(i18n.Text("Features:")) + g.features.String()
 }
 
 // notRunReasons says why races were not run.
 func notRunReasons(columns []column, results map[string][]result) (reasons []note) {
 	add := func(reason string) {
-		if n := (note{oneLine(notRun), reason}); !slices.Contains(reasons, n) {
+		if n := (note{i18n.Mark("not run"), reason}); !slices.Contains(reasons, n) {
 			reasons = append(reasons, n)
 		}
 	}
@@ -80,9 +85,9 @@ func notRunReasons(columns []column, results map[string][]result) (reasons []not
 			if c.program != nil && c.program.language.err != nil {
 				add(c.program.language.err.Error())
 			} else if _, err := exec.LookPath("redis-server"); err != nil {
-				add("this needs redis-server")
+				add(i18n.Sprintf("this needs %s", "redis-server"))
 			} else {
-				add("this machine was too slow for a run in real time: try again")
+				add(i18n.Text("this machine was too slow for a run in real time: try again"))
 			}
 		}
 	}

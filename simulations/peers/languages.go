@@ -2,13 +2,13 @@ package peers
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/maven"
 )
 
@@ -20,7 +20,7 @@ type language struct {
 	install   []string // a command
 	installed string   // a file that the command writes. It is up to date if it is newer than the files of the folder
 
-	build func() error // if it is not nil, it replaces programs and install
+	build func() error // if it is not nil, it replaces needs, programs and install
 
 	once sync.Once
 	err  error // why the libraries cannot be used
@@ -35,14 +35,14 @@ const (
 )
 
 var (
-	java   = &language{needs: "a JDK and Maven", build: func() error { return maven.Adapters.Build("../..") }}
+	java   = &language{build: func() error { return maven.Adapters.Build("../..") }}
 	python = &language{
-		needs: "Python 3 with pip", programs: []string{"python3"}, folder: "adapters/redis-py",
+		needs: i18n.Mark("Python 3 with pip"), programs: []string{"python3"}, folder: "adapters/redis-py",
 		install:   []string{"python3", "-m", "pip", "install", "-q", "--target", "../../../../.build/python", "redis==" + redisPyVersion},
 		installed: "../../.build/python/redis-" + redisPyVersion + ".dist-info/METADATA",
 	}
 	node = &language{
-		needs: "Node.js with npm", programs: []string{"node", "npm"}, folder: "adapters/redlock",
+		needs: i18n.Mark("Node.js with npm"), programs: []string{"node", "npm"}, folder: "adapters/redlock",
 		install: []string{"npm", "install", "--silent", "--no-save", "--prefix", "../../../../.build/node-" + redlockVersion,
 			"redlock@" + redlockVersion, "ioredis@" + ioredisVersion},
 		installed: "../../.build/node-" + redlockVersion + "/node_modules/redlock/package.json",
@@ -58,7 +58,7 @@ func (l *language) prepare() error {
 		}
 		for _, program := range l.programs {
 			if _, err := exec.LookPath(program); err != nil {
-				l.err = errors.New("this needs " + l.needs)
+				l.err = i18n.Errorf("this needs %s", i18n.Lookup(l.needs))
 				return
 			}
 		}
@@ -69,7 +69,7 @@ func (l *language) prepare() error {
 		command.Dir = l.folder
 		if output, err := command.CombinedOutput(); err != nil {
 			lines := strings.Split(strings.TrimSpace(string(output)), "\n")
-			l.err = fmt.Errorf("%s failed: %s", strings.Join(l.install[:3], " "), lines[len(lines)-1])
+			l.err = i18n.Errorf("%s failed: %s", strings.Join(l.install[:3], " "), lines[len(lines)-1])
 		}
 	})
 	return l.err

@@ -4,6 +4,8 @@ import (
 	_ "embed"
 	"fmt"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 //go:embed go.mod
@@ -43,7 +45,7 @@ func libraries() []library {
 
 // libraryTable returns the versions. In a document, the names are links.
 func libraryTable(links bool) Table {
-	table := Table{Names: []string{"library", "version", "language", "Redis client"}, Headings: []string{"version", "language", "Redis client"}}
+	table := Table{Names: []string{i18n.Mark("library"), i18n.Mark("version"), i18n.Mark("language"), i18n.Mark("Redis client")}, Headings: []string{i18n.Mark("version"), i18n.Mark("language"), i18n.Mark("Redis client")}}
 	for _, l := range libraries() {
 		name := l.name
 		if links {

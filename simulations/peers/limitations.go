@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // limitation is something that a library does not promise, according to its documentation. It explains a cell of the
@@ -25,33 +25,33 @@ const (
 
 var limitations = []limitation{
 	{"redislock default", "handoff, wait-budget, holder-crash",
-		"Without a RetryStrategy, it tries only once", redislockSource + "redislock.go#L212-L215"},
+		i18n.Mark("Without a RetryStrategy, it tries only once"), redislockSource + "redislock.go#L212-L215"},
 	{"redsync default", "holder-crash",
-		"It tries 32 times, unless you set WithTries", redsyncSource + "redsync.go#L74-L77"},
+		i18n.Mark("It tries 32 times, unless you set WithTries"), redsyncSource + "redsync.go#L74-L77"},
 	{"redislock", "overrun, partition",
-		"The caller has to extend the lease", redislockSource + "README.md#examples"},
+		i18n.Mark("The caller has to extend the lease"), redislockSource + "README.md#examples"},
 	{"redsync default", "overrun, partition",
-		"The caller has to check Until", redsyncSource + "mutex.go#L49-L52"},
+		i18n.Mark("The caller has to check Until"), redsyncSource + "mutex.go#L49-L52"},
 	{"redsync", "dead-connection",
-		"The caller has to extend the lease", redsyncSource + "mutex.go#L152-L155"},
+		i18n.Mark("The caller has to extend the lease"), redsyncSource + "mutex.go#L152-L155"},
 	{"redislock, redsync, rueidislock", "stop-the-world",
-		"There is no fencing token", distlock},
+		i18n.Mark("There is no fencing token"), distlock},
 	{"redislock, redsync default, redsync tuned, rueidislock", "failover",
-		"One server can lose the lock", distlock},
+		i18n.Mark("One server can lose the lock"), distlock},
 	{"RLock with lease, RFencedLock with lease", "overrun, partition",
-		"An explicit lease is not renewed", redissonDocs},
+		i18n.Mark("An explicit lease is not renewed"), redissonDocs},
 	{"RLock", "stop-the-world",
-		"Only RFencedLock has a fencing token", redissonDocs},
+		i18n.Mark("Only RFencedLock has a fencing token"), redissonDocs},
 	{"RLock, RFencedLock", "failover",
-		"With the settings for one server, Redisson waits for no replica", redissonDocs},
+		i18n.Mark("With the settings for one server, Redisson waits for no replica"), redissonDocs},
 	{"redis-py", "overrun, partition",
-		"The caller has to extend the lease", redisPyDocs},
+		i18n.Mark("The caller has to extend the lease"), redisPyDocs},
 	{"redlock", "overrun, partition",
-		"The caller has to extend the lease", redlockSource + "README.md"},
+		i18n.Mark("The caller has to extend the lease"), redlockSource + "README.md"},
 	{"redis-py, redlock", "stop-the-world",
-		"There is no fencing token", distlock},
+		i18n.Mark("There is no fencing token"), distlock},
 	{"redis-py, redlock", "failover",
-		"One server can lose the lock", distlock},
+		i18n.Mark("One server can lose the lock"), distlock},
 }
 
 // covers reports whether the limitation is about a column.
@@ -60,9 +60,6 @@ func (l limitation) covers(column string) bool {
 	locks := strings.Split(l.locks, ", ")
 	return slices.Contains(locks, column) || slices.Contains(locks, library)
 }
-
-// subject returns the locks and the races, in the language of the output.
-func (l limitation) subject() string { return subject(l.locks + " (" + l.races + ")") }
 
 // limitationOf returns the limitation of a column in a race; nil: there is none.
 func limitationOf(column, race string) *limitation {
@@ -87,7 +84,7 @@ func limitationsOf(columns []column) (all []limitation) {
 // describeLimitations returns the limitations of some columns as text.
 func describeLimitations(columns []column) (text string) {
 	for _, l := range limitationsOf(columns) {
-		text += fill("  ", l.subject()+translate.Text(": ")+translate.Text(l.reason)+translate.Text(".")) + "  " + l.source + "\n"
+		text += fill("  ", i18n.Sprintf("%s: %s.", subject(l.locks, l.races), i18n.Lookup(l.reason))) + "  " + l.source + "\n"
 	}
 	return text
 }

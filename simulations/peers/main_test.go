@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/verdict"
 )
 
@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 var screen *os.File // the real standard output
 
 func TestShow(t *testing.T) {
-	translate.Use(os.Getenv("LAB_LANG"))
+	i18n.Use(os.Getenv("LAB_LANG"))
 	switch *show {
 	case "":
 		t.Skip("only for make peers")
@@ -50,16 +50,16 @@ func TestShow(t *testing.T) {
 		}
 		fmt.Fprintln(screen, libraryTable(false))
 		for _, o := range runGroups(t) {
-			fmt.Fprintf(screen, "%s\n\n%s\n", translate.Text(o.group.title), o.text)
+			fmt.Fprintf(screen, "%s\n\n%s\n", i18n.Lookup(o.group.title), o.text)
 			if *save && !t.Failed() && !o.incomplete {
-				require.NoError(t, Save(page, o.group.name, withMarks(o.verdicts).Markdown))
+				require.NoError(t, Save(page, o.group.name, o.markdown))
 			}
 		}
-		fmt.Fprintln(screen, translate.Text("make peers RACE=wait-budget shows the runs that break in a race."))
+		fmt.Fprintln(screen, i18n.Text("make peers RACE=wait-budget shows the runs that break in a race."))
 	default:
 		_, err := simulations.FindScenario(*show, simulations.Scenarios())
 		if err != nil {
-			fmt.Fprintln(screen, translate.Lines(err.Error()))
+			fmt.Fprintln(screen, err)
 			os.Exit(1)
 		}
 		broken := false
@@ -69,14 +69,14 @@ func TestShow(t *testing.T) {
 				continue
 			}
 			broken = true
-			text := fmt.Sprintf("%s on %s: BROKEN\n", r.race, r.column)
+			text := i18n.Sprintf("%s on %s: %s", r.race, i18n.Lookup(r.column), r.report.Verdict.Word()) + "\n"
 			if l := limitationOf(r.column, r.race); l != nil {
-				text += fmt.Sprintf("The library does not promise this. %s.\n", l.reason)
+				text += i18n.Sprintf("The library does not promise this. %s.", i18n.Lookup(l.reason)) + "\n"
 			}
-			fmt.Fprint(screen, translate.Lines(fmt.Sprintf("%s\n%s\n", text, r.report)))
+			fmt.Fprintf(screen, "%s\n%s\n", text, r.report)
 		}
 		if !broken {
-			fmt.Fprintln(screen, translate.Text(fmt.Sprintf("No library breaks in %s.", *show)))
+			fmt.Fprintln(screen, i18n.Sprintf("No library breaks in %s.", *show))
 		}
 	}
 }

@@ -1,34 +1,42 @@
 package peers
 
 import (
+	"fmt"
 	"strings"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
-// note is a paragraph about some libraries, races or features, or about a mark in a table.
+// note is a paragraph about a feature, or about a mark in a table. Its texts are translated when they are printed.
 type note struct{ about, text string }
+
+// finding explains the verdicts of some locks in some races. Their names are separated by ", ".
+type finding struct{ locks, races, text string }
+
+// notesOf returns findings as notes, for the current language of the output.
+func notesOf(findings []finding) (notes []note) {
+	for _, f := range findings {
+		notes = append(notes, note{subject(f.locks, f.races), f.text})
+	}
+	return notes
+}
 
 // describe returns paragraphs that fit into a terminal.
 func describe(notes []note) (text string) {
 	for _, n := range notes {
-		text += fill("  ", subject(n.about)+translate.Text(": ")+translate.Text(n.text))
+		text += fill("  ", i18n.Sprintf("%s: %s", i18n.Lookup(n.about), i18n.Lookup(n.text)))
 	}
 	return text
 }
 
-// subject translates what a note is about. In "redislock tuned, redsync (resent)", it translates each lock.
-func subject(about string) string {
-	locks, races, hasRaces := strings.Cut(about, " (")
-	if !hasRaces || !translate.Chinese() {
-		return translate.Text(about)
-	}
-	names := strings.Split(locks, ", ")
+// subject names locks and races in the language of the output: "redislock tuned, redsync (resent)".
+func subject(locks, races string) string {
+	names, comma := strings.Split(locks, ", "), i18n.TextIn("names", ", ")
 	for i, name := range names {
-		names[i] = translate.Text(name)
+		names[i] = i18n.Lookup(name)
 	}
-	return strings.Join(names, "、") + "（" + strings.NewReplacer(", ", "、", ")", "）").Replace(races)
+	return fmt.Sprintf(i18n.TextIn("locks and races", "%s (%s)"), strings.Join(names, comma), strings.Join(strings.Split(races, ", "), comma))
 }
 
 // fill breaks a paragraph into lines, and indents all but the first one.

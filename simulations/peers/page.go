@@ -3,7 +3,7 @@ package peers
 import (
 	"fmt"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/verdict"
 )
 
@@ -20,7 +20,7 @@ func blocks() []block {
 	all := []block{{"libraries", func() string { return libraryTable(true).Markdown() }}}
 	for _, g := range groups() {
 		all = append(all,
-			block{g.name + "-reasons", func() string { return noteList(g.findings) }},
+			block{g.name + "-reasons", func() string { return findingList(g.findings) }},
 			block{g.name + "-limitations", func() string { return limitationList(g.columns) }})
 	}
 	return all
@@ -42,14 +42,15 @@ func withMarks(table Table) Table {
 
 func limitationList(columns []column) (text string) {
 	for _, l := range limitationsOf(columns) {
-		text += fmt.Sprintf("- %s%s[%s](%s)%s\n", l.subject(), translate.Text(": "), translate.Text(l.reason), l.source, translate.Text("."))
+		link := fmt.Sprintf("[%s](%s)", i18n.Lookup(l.reason), l.source)
+		text += "- " + i18n.Sprintf("%s: %s.", subject(l.locks, l.races), link) + "\n"
 	}
 	return text
 }
 
-func noteList(notes []note) (text string) {
-	for _, n := range notes {
-		text += "- **" + subject(n.about) + "**" + translate.Text(": ") + translate.Text(n.text) + "\n"
+func findingList(findings []finding) (text string) {
+	for _, f := range findings {
+		text += "- " + i18n.Sprintf("%s: %s", "**"+subject(f.locks, f.races)+"**", i18n.Lookup(f.text)) + "\n"
 	}
 	return text
 }

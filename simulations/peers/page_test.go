@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // documentedVerdicts returns the cells of a table of verdicts in the page, by the name of their row.
@@ -46,18 +46,20 @@ func TestPage(t *testing.T) {
 	if *save {
 		saveBlocks(t)
 	}
-	defer translate.Use("")
+	defer i18n.Use("")
 	for language, file := range map[string]string{"en": page + ".md", "zh": page + ".zh-CN.md"} {
-		translate.Use(language)
+		i18n.Use(language)
 		for _, b := range blocks() {
 			require.Equal(t, b.write(), readBlock(t, file, b.name), "in simulations/peers, go test -run TestPage . -save updates %s", file)
 		}
 	}
+	i18n.Use("zh")
 	for _, g := range groups() {
 		english, chinese := readBlock(t, page+".md", g.name), readBlock(t, page+".zh-CN.md", g.name)
-		for _, cell := range append(namesOf(g.columns), "race", exploration, "schedules", notExplored) {
-			english = strings.ReplaceAll(english, " "+oneLine(cell)+" |", " "+oneLine(translate.InChinese(cell))+" |")
+		for _, cell := range append(namesOf(g.columns), "race", exploration, notExplored) {
+			english = strings.ReplaceAll(english, " "+oneLine(cell)+" |", " "+oneLine(i18n.Lookup(cell))+" |")
 		}
+		english = strings.Replace(english, "| schedules |", "| "+i18n.TextIn("number", "schedules")+" |", 1)
 		require.Equal(t, english, chinese, "the verdicts are the same in both languages")
 	}
 }

@@ -19,7 +19,7 @@ import (
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/embedded"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
@@ -173,9 +173,9 @@ func TestReferencedLines(t *testing.T) {
 
 // The output fits into a terminal of 80 columns, except for URLs.
 func TestOutputFitsIntoATerminal(t *testing.T) {
-	defer translate.Use("")
+	defer i18n.Use("")
 	for _, language := range []string{"", "zh"} {
-		translate.Use(language)
+		i18n.Use(language)
 		for _, g := range groups() {
 			for _, v := range []verdict.Verdict{"", verdict.Holds, verdict.Broken} {
 				for line := range strings.Lines(g.describe(sameResults(g.columns, v))) {

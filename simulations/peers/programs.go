@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/external"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/maven"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -43,10 +44,10 @@ func programColumns() []column {
 	pythonPath := "PYTHONPATH=../../.build/python "
 	nodePath := "NODE_PATH=../../.build/node-" + redlockVersion + "/node_modules "
 	return []column{
-		named("RLock with lease", "RLock|with|lease", redisson("RedissonLock", false)),
-		named("RLock with watchdog", "RLock|with|watchdog", redisson("RedissonWatchdogLock", true)),
-		named("RFencedLock with lease", "RFenced-|Lock with|lease", redisson("RedissonFencedLock", false)),
-		named("RFencedLock with watchdog", "RFenced-|Lock with|watchdog", redisson("RedissonFencedWatchdogLock", true)),
+		named(i18n.Mark("RLock with lease"), i18n.Mark("RLock|with|lease"), redisson("RedissonLock", false)),
+		named(i18n.Mark("RLock with watchdog"), i18n.Mark("RLock|with|watchdog"), redisson("RedissonWatchdogLock", true)),
+		named(i18n.Mark("RFencedLock with lease"), i18n.Mark("RFenced-|Lock with|lease"), redisson("RedissonFencedLock", false)),
+		named(i18n.Mark("RFencedLock with watchdog"), i18n.Mark("RFenced-|Lock with|watchdog"), redisson("RedissonFencedWatchdogLock", true)),
 		named("redis-py", "redis-py", &program{language: python, command: pythonPath + "python3 adapters/redis-py/adapter.py"}),
 		named("redlock", "redlock", &program{language: node, command: nodePath + "node adapters/redlock/adapter.cjs"}),
 	}

@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
-// Table is a table for a terminal, as String returns it, and for a document. Both have the language of the output.
+// Table is a table for a terminal, as String returns it, and for a document. Both translate the cells that are messages.
 // In a heading or a cell, "|" begins a new line in a terminal, and is a space in a document.
 type Table struct {
 	Names    []string   // of all columns, for a document
@@ -44,17 +44,13 @@ func (t Table) String() (text string) {
 	return text
 }
 
-// linesOf returns the lines of a row in a terminal. A cell is translated as a whole, or else line by line.
+// linesOf returns the lines of a row in a terminal.
 func linesOf(row []string) [][]string {
 	lines := [][]string{make([]string, len(row))}
 	for i, cell := range row {
-		translated := translate.Text(cell)
-		for n, part := range strings.Split(translated, "|") {
+		for n, part := range strings.Split(i18n.Lookup(cell), "|") {
 			if n == len(lines) {
 				lines = append(lines, make([]string, len(row)))
-			}
-			if translated == cell {
-				part = translate.Text(part)
 			}
 			lines[n][i] = part
 		}
@@ -80,7 +76,7 @@ func (t Table) Markdown() string {
 func markdownRow(cells []string) string {
 	row := "|"
 	for _, cell := range cells {
-		row += " " + oneLine(translate.Text(cell)) + " |"
+		row += " " + oneLine(i18n.Lookup(cell)) + " |"
 	}
 	return row + "\n"
 }

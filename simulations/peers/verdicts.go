@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
@@ -34,14 +35,14 @@ func (r result) cell() string {
 }
 
 // These are the cells without a verdict. In a terminal, "|" begins a new line.
-const (
+var (
 	cannotRun   = "-"
-	notRun      = "not|run"
-	notExplored = "not|explored"
+	notRun      = i18n.Mark("not|run")
+	notExplored = i18n.Mark("not|explored")
 )
 
 // exploration is the name of the explorer's row.
-const exploration = "explorer:|owner-only"
+var exploration = i18n.Mark("explorer:|owner-only")
 
 // selection says which races, and explorations, run on which columns.
 type selection func(c column, race string) bool
@@ -127,7 +128,7 @@ type withoutWait struct{ locks.Locker }
 
 // verdictTable returns the table of verdicts on some columns. results are those of these columns.
 func verdictTable(columns []column, results map[string][]result) Table {
-	table := Table{Names: append([]string{"race"}, namesOf(columns)...), Headings: headingsOf(columns)}
+	table := Table{Names: append([]string{i18n.Mark("race")}, namesOf(columns)...), Headings: headingsOf(columns)}
 	for _, race := range simulations.Scenarios() {
 		row := []string{race.Name}
 		for _, r := range results[race.Name] {
@@ -135,7 +136,7 @@ func verdictTable(columns []column, results map[string][]result) Table {
 		}
 		table.Rows = append(table.Rows, row)
 	}
-	verdicts, schedules := []string{exploration}, []string{"schedules"}
+	verdicts, schedules := []string{exploration}, []string{i18n.TextIn("number", "schedules")}
 	for i, r := range results[exploration] {
 		cell := r.cell()
 		if !columns[i].explored() {

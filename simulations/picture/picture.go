@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 // Picture is a trace with the position of everything in it. Lengths are pixels.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 // Row is one step: its words, which the list beside the picture also shows, and its shapes.

@@ -9,11 +9,11 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/game"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/internal/i18n"
 )
 
 // Game is a lock that the reader can break in the browser. game.js plays it.

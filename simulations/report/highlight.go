@@ -3,7 +3,6 @@ package report
 import (
 	"html/template"
 
-
 	"redislocklab/simulations/internal/i18n"
 )
 

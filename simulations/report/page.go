@@ -18,8 +18,8 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/picture"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/picture"
 )
 
 // Page is the content of the page. Its texts are in the language of the output; the title of a table may also be a message

@@ -9,11 +9,11 @@ import (
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
-	"redislocklab/simulations/internal/i18n"
 )
 
 // Lab runs everything that the lab can show: every race on every lock, an exploration of each lock on one

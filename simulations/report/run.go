@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/picture"
 	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/internal/i18n"
 )
 
 // Run is the run of a race or of a schedule on a lock.

@@ -8,10 +8,10 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/picture"
 	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/internal/i18n"
 )
 
 // shopRun is one cell of the shop's table: the simplest run that damages the data, or else an example.

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/report"
-	"redislocklab/simulations/internal/i18n"
 )
 
 const shopPause = "case=pause&handler=stage3"

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/report"
-	"redislocklab/simulations/internal/i18n"
 )
 
 func findCell(t *testing.T, handler, situation string) ([]shopcheck.Handler, shopcheck.Situation) {

@@ -31,7 +31,7 @@ func messagesInSource(t *testing.T) map[string]string {
 		}
 		return nil
 	}))
-	messages := map[string]string{}
+	messages := messagesInPages(t)
 	for _, files := range packages {
 		constants := constantsOf(files)
 		for _, argument := range messageArguments(files) {

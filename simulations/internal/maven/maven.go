@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Project is a folder with a pom.xml. Its paths start in the root of the repository, which each method takes.
@@ -26,7 +28,7 @@ var (
 	Articles = Project{folder: "simulations/articles/java", inputs: []string{"simulations/articles/*.lua"}, output: ".build/articles"}
 )
 
-var errNotInstalled = errors.New("this needs a JDK and Maven")
+var errNotInstalled error = i18n.Error("this needs a JDK and Maven")
 
 // ClassPath returns where Java finds the classes and their libraries after Build.
 func (p Project) ClassPath(root string) string {

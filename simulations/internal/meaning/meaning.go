@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 var (

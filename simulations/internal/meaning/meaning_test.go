@@ -11,9 +11,9 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/internal/i18n"
 )
 
 // leaseAfter is the lease that the judge has seen on a server after an event.

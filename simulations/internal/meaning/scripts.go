@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 // replies returns the meaning of a script's reply, in the language of the output; "" if it has none.

@@ -5,7 +5,7 @@ import (
 	"math"
 	"strings"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // chart returns an SVG that shows how long a release takes to reach the next holder. For each number of waiters and each
@@ -21,7 +21,7 @@ func (r results) chart() string {
 	for _, h := range r.handoffs {
 		if h.waiters != before {
 			y, before = y+14, h.waiters
-			fmt.Fprintf(&b, `<text class="group" x="10" y="%d">%s</text>`+"\n", y+4, translate.Text(fmt.Sprintf("%d waiters", h.waiters)))
+			fmt.Fprintf(&b, `<text class="group" x="10" y="%d">%s</text>`+"\n", y+4, i18n.Sprintf("%d waiters", h.waiters))
 			y += row
 		}
 		class := "theirs"
@@ -63,6 +63,6 @@ circle.theirs { fill: #bc4c00; }
 </style>
 <text class="title" x="10" y="22">%s</text>
 %s%s</svg>
-`, y+10, translate.Text("How long a release takes to reach the next holder"),
-		translate.Text("From a release to the next holder: the median (dot) to the 99th percentile"), axis.String(), b.String())
+`, y+10, i18n.Text("How long a release takes to reach the next holder"),
+		i18n.Text("From a release to the next holder: the median (dot) to the 99th percentile"), axis.String(), b.String())
 }

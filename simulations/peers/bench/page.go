@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/peers"
-	"redislocklab/simulations/translate"
 )
 
 // save writes the tables and the chart into simulations/docs, in English and in Chinese.
@@ -16,9 +16,9 @@ func (r results) save() error {
 			return err
 		}
 	}
-	defer translate.Use(translate.Language())
+	defer i18n.Use(i18n.Language())
 	for language, file := range map[string]string{"en": "costs.svg", "zh": "costs.zh-CN.svg"} {
-		translate.Use(language)
+		i18n.Use(language)
 		if err := os.WriteFile("../docs/"+file, []byte(r.chart()), 0o644); err != nil {
 			return err
 		}
@@ -31,9 +31,11 @@ func (r results) save() error {
 func (r results) blocks() map[string]func() string {
 	return map[string]func() string{
 		"machine": r.machineList,
-		"alone":   withColumns(r.aloneTable(), "lock", "relative time", "quartiles", "µs", "commands").Markdown,
-		"handoff": withColumns(r.extremes().handoffTable(), "lock", "waiters", "p50, ms", "commands", "longest wait").Markdown,
-		"held":    r.renewing().heldTable().Markdown,
+		"alone": withColumns(r.aloneTable(),
+			i18n.Mark("lock"), i18n.Mark("relative time"), i18n.Mark("quartiles"), "µs", i18n.Mark("commands")).Markdown,
+		"handoff": withColumns(r.extremes().handoffTable(),
+			i18n.Mark("lock"), i18n.Mark("waiters"), i18n.Mark("p50, ms"), i18n.Mark("commands"), i18n.Mark("longest wait")).Markdown,
+		"held": r.renewing().heldTable().Markdown,
 	}
 }
 
@@ -61,7 +63,7 @@ func (r results) renewing() results {
 
 // machineList returns the machine and the versions as a list in Markdown.
 func (r results) machineList() string {
-	return translate.Lines("- " + strings.Join(machine(r.redis), "\n- ") + "\n")
+	return "- " + strings.Join(machine(r.redis), "\n- ") + "\n"
 }
 
 // extremes returns the results with only the handoffs of the fewest and the most waiters. The chart shows the others.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/peers"
 )
 
@@ -63,7 +64,7 @@ func (r results) handoffTable() peers.Table {
 
 func (r results) heldTable() peers.Table {
 	table := peers.Table{
-		Names:    []string{"lock", "commands per second", "goroutines per lock", "KiB per lock"},
+		Names:    []string{i18n.Mark("lock"), i18n.Mark("commands per second"), i18n.Mark("goroutines per lock"), i18n.Mark("KiB per lock")},
 		Headings: []string{"commands|per second", "goroutines|per lock", "KiB|per lock"},
 		Figures:  true,
 	}
@@ -89,11 +90,12 @@ func (h handoff) opening() float64 { return float64(h.traffic.opening) / h.times
 
 // machine describes the machine in the first line, and then the versions of the libraries.
 func machine(redis string) []string {
-	lines := []string{fmt.Sprintf("%s, %s/%s, %d cores%s; Redis %s", runtime.Version(), runtime.GOOS, runtime.GOARCH, runtime.NumCPU(), model(), redis)}
-	for _, module := range []string{"bsm/redislock", "go-redsync/redsync/v4", "redis/go-redis/v9", "redis/rueidis"} {
-		lines = append(lines, module+" "+peers.Version("github.com/"+module))
+	system := runtime.GOOS + "/" + runtime.GOARCH
+	first := i18n.Sprintf("%s, %s, %d cores; Redis %s", runtime.Version(), system, runtime.NumCPU(), redis)
+	if name := model(); name != "" {
+		first = i18n.Sprintf("%s, %s, %d cores of %s; Redis %s", runtime.Version(), system, runtime.NumCPU(), name, redis)
 	}
-	return lines
+	return append([]string{first}, peers.Versions()...)
 }
 
 // model returns the name of the processor; "": unknown.
@@ -104,5 +106,5 @@ func model() string {
 		return ""
 	}
 	name, _, _ := strings.Cut(after, "\n")
-	return " of " + name
+	return name
 }

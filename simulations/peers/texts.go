@@ -1,0 +1,49 @@
+package peers
+
+import "redislocklab/simulations/internal/i18n"
+
+// This file has the texts below the tables of verdicts.
+
+var verdictLegend = []note{
+	{"BROKEN", i18n.Mark("the race ran and broke the lock, whether or not the library promises otherwise")},
+	{cannotRun, i18n.Mark("the race cannot run, because it needs a lock that waits, or one with a context that reports a loss")},
+}
+
+var goLegend = []note{
+	{i18n.Mark("default"), i18n.Mark("the settings in the README of the library")},
+	{i18n.Mark("tuned"), i18n.Mark("the settings that a careful user would choose, also for redsync on 3 servers")},
+	{"tracking", i18n.Mark("client tracking, which needs a real server")},
+}
+
+var aboutExplorations = i18n.Mark("The explorer checks only the promise owner-only: two processes try once, work and unlock, and one lease can end early. Three servers give too many schedules for it, and it cannot use a real server.")
+
+// goFindings explains, from the code of each library, why it breaks in a race. Check these places again when a verdict
+// changes. The versions are redislock v0.9.4, redsync v4.18.1 and rueidislock v1.0.79.
+var goFindings = []finding{
+	{i18n.Mark("redislock default"), "lost-reply", i18n.Mark("Each Obtain creates a new token, and does not recognize the key of the last one (redislock.go:60-65).")},
+	{i18n.Mark("redislock tuned"), "wait-budget", i18n.Mark("It waits for the reply, and keeps a lock that comes too late (redislock.go:80). A context does not interrupt go-redis (see ContextTimeoutEnabled).")},
+	{"redislock, redsync", "resent", i18n.Mark("A resent release finds no key, and returns an error although it worked.")},
+	{i18n.Mark("redsync tuned"), "overrun, partition", i18n.Mark("It holds without renewing: the context of the work ends at Until (mutex.go:50), before another process can acquire the lock. The work is cancelled, so dead-connection, which demands renewal, breaks.")},
+	{"rueidislock", "resent", i18n.Mark("A resent script does not recognize its own key (lock.go:434-437).")},
+	{"rueidislock", "partition, dead-connection", i18n.Mark("It waits for the reply to a renewal beyond the current lease, and sends no other (lock.go:182-183). Then it deletes the key before it tells the holder (lock.go:293).")},
+	{i18n.Mark("rueidislock with tracking"), "failover", i18n.Mark("When its connection breaks, it checks its key and tells the holder (lock.go:215-228), but not always in time.")},
+}
+
+var programLegend = []note{
+	{i18n.Mark("with lease"), i18n.Mark("the caller passes a leaseTime to Redisson")},
+	{i18n.Mark("with watchdog"), i18n.Mark("the caller passes none, so Redisson renews the lease")},
+}
+
+var aboutPrograms = i18n.Mark("Each lock uses one server. Watchdogs and waiting processes run on a real server, in real time. The explorer checks only owner-only, as for the libraries in Go. It needs the simulated clock, which a watchdog cannot use.")
+
+// programFindings explains, from the code of each library, why it breaks in a race. Check these places again when a
+// verdict or a version changes.
+var programFindings = []finding{
+	{"Redisson, redis-py", "wait-budget", i18n.Mark("They wait for the reply, and keep a lock that comes too late (RedissonLock.java:278-282, RedissonFencedLock.java:241-249, lock.py:232-234).")},
+	{"Redisson", "lost-reply", i18n.Mark("The lock is reentrant: the thread's next attempt raises the hold count to two, and one unlock leaves it held (RedissonLock.java:222, 354).")},
+	{"Redisson", "resent", i18n.Mark("It holds, because it never resends these commands (RedissonLock.java:219, 345).")},
+	{"Redisson", "partition", i18n.Mark("The watchdog only logs a failed renewal (RenewalTask.java:173).")},
+	{"redis-py", "lost-reply, resent", i18n.Mark("SET NX does not recognize its own key (lock.py:220, 248). redis.Redis(host, port) resends up to ten times (client.py:346); a client from from_url never does.")},
+	{"redlock", "wait-budget", i18n.Mark("It limits the number of attempts, not the time (redlock.js:427).")},
+	{"redlock", "resent", i18n.Mark("A resent release finds no key, and fails (redlock.js:282).")},
+}
