@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/report"
 )
@@ -61,6 +62,26 @@ func TestAddressesOpenWhatTheyName(t *testing.T) {
 		}
 		require.Empty(t, headings, address)
 		require.Contains(t, message, expected, address)
+	}
+	require.Empty(t, c.console)
+}
+
+// The script finds the translations of its messages, and fills in their arguments in the order of the language.
+func TestMessagesAboutAddressesInBothLanguages(t *testing.T) {
+	c := startChromium(t)
+	defer i18n.Use("")
+	const schedule, parameter = "schedule=AB&lock=stage1_setnx", "%s=1"
+	for language, messages := range map[string]map[string]string{
+		"en": {schedule: "“AB” on stage1_setnx", parameter: "“%s” is not a parameter; the parameters are race, schedule"},
+		"zh": {schedule: "stage1_setnx 的“AB”", parameter: "“%s”，可用的参数有 race、schedule"},
+	} {
+		i18n.Use(language)
+		table := report.Races(t, "", simulations.Scenarios()[:1], simulations.Stages()[:1])
+		file := write(t, report.Page{Tables: []report.Table{table}})
+		for address, want := range messages {
+			c.open(file, address)
+			require.Contains(t, run[string](c, `document.getElementById('error').textContent`), want)
+		}
 	}
 	require.Empty(t, c.console)
 }

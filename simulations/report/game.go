@@ -54,7 +54,7 @@ func Games(t *testing.T) (all []Game) {
 	for _, lock := range simulations.Stages() {
 		promise := promiseToBreak(t, lock)
 		g := Game{
-			Lock: lock.Name, Promise: string(promise) + ": " + i18n.Lookup(promise.Meaning()),
+			Lock: lock.Name, Promise: string(promise) + ": " + promise.Meaning(),
 			Command: commands.Make("replay", commands.Stage(lock.Name), exampleSchedule, "", string(promise)),
 		}
 		for _, state := range explorer.StateGraph(t, lock, explorer.Bounds{Check: []judge.Invariant{promise}}) {

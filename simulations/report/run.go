@@ -68,14 +68,14 @@ func (s Run) Sentence() string {
 	case s.About == "":
 		return i18n.Sprintf("%s. It breaks no promise of this lock.", what)
 	default:
-		return i18n.Sprintf("%s. The promise %s is kept: %s", what, s.About, s.meaning(s.About))
+		return i18n.Sprintf("%s. The promise %s is kept: %s", what, s.About, s.About.MeaningIn(s.Trace))
 	}
 	promise, steps := s.Violation.Invariant, drawing.Steps(s.Trace)
 	if against := steps[len(steps)-1].Against; against > 0 {
 		return i18n.Sprintf("%s. The promise %s: %s This run breaks it in steps %d and %d: %s.",
-			what, promise, s.meaning(promise), against, len(steps), s.Violation.Text)
+			what, promise, promise.MeaningIn(s.Trace), against, len(steps), s.Violation.Text)
 	}
-	return i18n.Sprintf("%s. The promise %s: %s This run breaks it: %s.", what, promise, s.meaning(promise), s.Violation.Text)
+	return i18n.Sprintf("%s. The promise %s: %s This run breaks it: %s.", what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
 }
 
 // Promise says briefly how a promise was broken, or which promise was kept.
@@ -83,7 +83,5 @@ func (s Run) Promise() string {
 	if s.Verdict == verdict.Broken {
 		return s.Violation.String()
 	}
-	return i18n.Sprintf("%s: %s", s.About, s.meaning(s.About))
+	return i18n.Sprintf("%s: %s", s.About, s.About.MeaningIn(s.Trace))
 }
-
-func (s Run) meaning(promise judge.Invariant) string { return i18n.Lookup(promise.MeaningIn(s.Trace)) }
