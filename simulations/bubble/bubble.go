@@ -1,8 +1,8 @@
 // Package bubble runs a lock in a testing/synctest bubble and explains in one sentence how the lock
 // ends it: by a panic, a leak, a deadlock or a loop without end, with the line of the lock. It is
-// independent of worlds and races. Start with Run in this file. leaks.go explains what a finished
-// bubble leaves behind, watch.go finds bubbles that do not finish, frames.go tells the lock's code
-// from the lab's, subscription.go finds subscriptions that are not closed, and client.go finds
+// independent of worlds and races. Start with Run in this file. problem.go has its result, leaks.go
+// explains what a finished bubble leaves behind, watch.go explains bubbles that do not finish,
+// subscription.go finds subscriptions that are not closed, and client.go finds
 // connections that would leave the simulation. Package bubble/sync has mutexes that a bubble can
 // wait for.
 //
@@ -10,32 +10,20 @@
 package bubble
 
 import (
-	"errors"
 	"fmt"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/frames"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/stall"
 	"redislocklab/simulations/stacktrace"
 )
-
-// Problem is the error that explains how a lock ended its bubble.
-type Problem struct {
-	Fault bool   // the lock is broken; false: it cannot be simulated, and may be correct
-	Left  bool   // the lock left something behind, which a killed process may do
-	Text  string // "the lock leaves a goroutine behind, started at lock.go:35"
-
-	Cause cause.Cause // decide by this, and not by Text
-
-	Goroutines int // that the lock started and left behind
-}
-
-func (t *Problem) Error() string { return t.Text }
 
 // Run is synctest.Test, except that it returns a *Problem if the lock ends the bubble. This does not
 // fail t. The bubble is then abandoned: its goroutines stay blocked for as long as the process lives,
@@ -45,35 +33,31 @@ func (t *Problem) Error() string { return t.Text }
 // the process. make judge reports them, because it judges a lock in a child process.
 func Run(t *testing.T, f func(t *testing.T)) error {
 	t.Helper()
-	r := &run{problem: make(chan *Problem, 1), finished: make(chan any, 1)}
-	go r.start(t, f)
+	r := new(run)
+	r.guard.Start(t, func(t *testing.T) {
+		r.test, r.ended = t, make(chan struct{})
+		runs.Store(r.guard.Bubble(), r)
+		defer close(r.ended)
+		defer func() { r.returned = true }()
+		defer Catch()
+		f(t)
+	})
 	defer r.cleanUp()
-	var w stall.Watch
-	for {
-		select {
-		case problem := <-r.problem:
-			return problem
-		case panicked := <-r.finished:
-			return r.finish(t, panicked)
-		case <-time.After(stall.Interval):
-			if problem := stallProblem(w.Check(r.bubble())); problem != nil {
-				return problem
-			}
-		}
+	if problem := r.guard.Wait(stallProblem); problem != nil {
+		return problem
 	}
+	return r.finish(t)
 }
 
 // run is the state of one bubble. It is used from inside and from outside.
 type run struct {
-	problem  chan *Problem // from a goroutine in the bubble
-	finished chan any      // the value with which synctest.Test panicked, or nil
+	guard stall.Guard
 
 	test     *testing.T    // of the bubble
 	returned bool          // f has returned
 	ended    chan struct{} // closed after that
 
 	mu            sync.Mutex
-	id            string
 	atEnd         []func()
 	subscriptions []subscription
 	lastTimestamp int64 // see Timestamp
@@ -88,8 +72,6 @@ func currentRun() *run {
 	found, _ := r.(*run)
 	return found
 }
-
-var errFailed = errors.New("the test failed")
 
 // AtEnd calls f when the current bubble has ended or is abandoned, outside of it. It returns false if there is none.
 func AtEnd(f func()) bool {
@@ -111,44 +93,12 @@ func (r *run) cleanUp() {
 	}
 }
 
-func (r *run) start(t *testing.T, f func(t *testing.T)) {
-	var panicked any = errFailed // synctest.Test ends this goroutine if the test fails
-	defer func() {
-		if p := recover(); p != nil {
-			panicked = p
-		}
-		r.finished <- panicked
-	}()
-	synctest.Test(t, func(t *testing.T) {
-		r.register(t)
-		r.ended = make(chan struct{})
-		defer close(r.ended)
-		defer func() { r.returned = true }()
-		defer Catch()
-		f(t)
-	})
-	panicked = nil
-}
-
-func (r *run) register(t *testing.T) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.test, r.id = t, stacktrace.CurrentBubble()
-	runs.Store(r.id, r)
-}
-
-// bubble returns the number of the bubble, or "" if it has not started.
-func (r *run) bubble() string {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.id
-}
-
 // finish decides what a bubble that has ended means: a failed test, a *Problem, or a panic of the lab.
-func (r *run) finish(t *testing.T, panicked any) error {
+func (r *run) finish(t *testing.T) error {
 	t.Helper()
-	runs.Delete(r.id)
-	if panicked == errFailed || r.returned && r.test.Failed() {
+	runs.Delete(r.guard.Bubble())
+	panicked := r.guard.Panicked
+	if r.guard.Failed || r.returned && r.test.Failed() {
 		t.FailNow()
 	}
 	if problem := r.leaks(panicked != nil); problem != nil {
@@ -172,10 +122,12 @@ func Catch() {
 	}
 	if runtime.Callers(2, pcs[:1]) == 1 && runtime.FuncForPC(pcs[0]).Name() == "runtime.Goexit" {
 		// One frame is enough, and this has to be fast: the lab ends many goroutines with Goexit.
-		if caller := stacktrace.Callers(pcs[:runtime.Callers(3, pcs[:1])])[0]; ownerOf(caller) == lock {
-			if r := currentRun(); r != nil {
-				r.abandon(cause.Goexit, "the lock ends the goroutine that calls it, at "+caller.String())
-			}
+		caller := stacktrace.Callers(pcs[:runtime.Callers(3, pcs[:1])])[0]
+		if frames.OwnerOf(caller) != frames.Lock {
+			return
+		}
+		if r := currentRun(); r != nil {
+			r.guard.Abandon(fault(cause.Goexit, did(i18n.Text("%s ends the goroutine that calls it, at %s"), caller)))
 		}
 	}
 }
@@ -183,45 +135,25 @@ func Catch() {
 // reportPanic does not return if the lock caused the panic in a bubble.
 func reportPanic(panicked any, stack []stacktrace.Frame) {
 	r := currentRun()
-	if r == nil {
+	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return frames.OwnerOf(f) != frames.Library })
+	if r == nil || i < 0 || frames.OwnerOf(stack[i]) != frames.Lock {
 		return
 	}
-	for _, f := range stack {
-		switch ownerOf(f) {
-		case lock:
-			message, _, _ := strings.Cut(strings.TrimPrefix(fmt.Sprint(panicked), "runtime error: "), "\n")
-			if isUnacquired(stack) {
-				r.abandon(cause.PanicUnacquired, fmt.Sprintf("the lock panics at %s: %s; Unlock was called without an acquisition", f, message))
-			}
-			r.abandon(cause.Panic, fmt.Sprintf("the lock panics at %s: %s", f, message))
-		case lab:
-			return
-		}
+	why, format := cause.Panic, i18n.Text("%s panics at %s: %s")
+	if frames.Passes(stack, frames.UnlockUnacquired) {
+		why, format = cause.PanicUnacquired, i18n.Text("%s panics at %s: %s; Unlock was called without an acquisition")
 	}
+	message, _, _ := strings.Cut(strings.TrimPrefix(fmt.Sprint(panicked), "runtime error: "), "\n")
+	r.guard.Abandon(fault(why, did(format, stack[i], message)))
 }
 
-// situationOf explains a panic in a call that the author of a lock may not expect. Packages world and contract make that
-// call through a function unlockUnacquired.
-func isUnacquired(stack []stacktrace.Frame) bool {
-	for _, f := range stack {
-		if ownerOf(f) == lab && strings.HasSuffix(f.Function, ".unlockUnacquired") {
-			return true
-		}
+// LockLine returns the line of the lock that made a call, "lock.go:71". callers is what runtime.Callers has stored there.
+func LockLine(callers []uintptr) string {
+	if at, found := frames.InLock(stacktrace.Callers(callers)); found {
+		return at.String()
 	}
-	return false
+	return ""
 }
-
-// abandon reports a fault and blocks the calling goroutine for ever, on a channel from outside of the
-// bubble. The bubble's clock therefore stops.
-func (r *run) abandon(why cause.Cause, text string) {
-	select {
-	case r.problem <- &Problem{Fault: true, Cause: why, Text: text}:
-	default: // only the first fault counts
-	}
-	<-never
-}
-
-var never = make(chan struct{})
 
 // Wait waits until acquired is closed, for a mutex of package bubble/sync. When the function of the
 // bubble has returned, Wait ends the calling goroutine instead: a killed process never unlocks its
@@ -237,4 +169,18 @@ func Wait(acquired <-chan struct{}) {
 	case <-r.ended:
 		runtime.Goexit()
 	}
+}
+
+// Timestamp returns t in microseconds, or the next number if this bubble has used that already. So the numbers
+// differ as on a real machine, although the clock of a bubble stands still while code runs. They depend on nothing
+// outside of the bubble.
+func Timestamp(t time.Time) int64 {
+	now, r := t.UnixMicro(), currentRun()
+	if r == nil {
+		return now
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.lastTimestamp = max(now, r.lastTimestamp+1)
+	return r.lastTimestamp
 }

@@ -8,6 +8,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/frames"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/stacktrace"
 )
 
@@ -22,7 +24,7 @@ func OwnClient(lock any, ours ...redis.UniversalClient) string {
 	if len(found) == 0 {
 		return ""
 	}
-	return "the lock opens its own connection to " + slices.Min(slices.Collect(maps.Values(found)))
+	return i18n.Sprintf("the lock opens its own connection to %s", slices.Min(slices.Collect(maps.Values(found))))
 }
 
 // clients maps the connection pool of a client to the address that it dials. Copies of a client
@@ -77,7 +79,7 @@ func (c clients) collect(v reflect.Value, visited map[visit]bool) {
 			}
 			return
 		}
-		if ownerOf(stacktrace.Frame{Function: v.Type().PkgPath() + "."}) == library && v.Type().Name() != "" {
+		if frames.OwnerOf(stacktrace.Frame{Function: v.Type().PkgPath() + "."}) == frames.Library && v.Type().Name() != "" {
 			return // no library but the client has clients
 		}
 		for _, field := range v.Fields() {

@@ -2,6 +2,7 @@ package bubble_test
 
 import (
 	"fmt"
+	"regexp"
 	"runtime"
 	"sync/atomic"
 	"testing"
@@ -12,6 +13,7 @@ import (
 
 	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/cause"
 )
 
 // testLock is the environment of a lock that a test defines.
@@ -49,10 +51,22 @@ func runLock(t *testing.T, f func(t *testing.T, l testLock)) (problem *bubble.Pr
 	return problem, l.line.Load()
 }
 
-// requireProblem runs f and requires a *Problem with this sentence, in which %s is the marked line.
-func requireProblem(t *testing.T, file, sentence string, fault bool, f func(t *testing.T, l testLock)) {
+// want describes a *Problem.
+type want struct {
+	cause  cause.Cause
+	fault  bool
+	detail string // that its text has
+}
+
+// requireProblem runs f and requires a *Problem that names the marked line of the file.
+func requireProblem(t *testing.T, file string, want want, f func(t *testing.T, l testLock)) {
 	problem, line := runLock(t, f)
 	require.NotNil(t, problem)
-	require.Equal(t, fmt.Sprintf(sentence, fmt.Sprintf("%s:%d", file, line)), problem.Text)
-	require.Equal(t, fault, problem.Fault)
+	require.Equal(t, want.cause, problem.Cause)
+	require.Equal(t, want.fault, problem.Fault)
+	require.Equal(t, []string{fmt.Sprintf("%s:%d", file, line)}, position.FindAllString(problem.Text, -1), problem.Text)
+	require.Contains(t, problem.Text, want.detail)
+	require.NotContains(t, problem.Text, "\n")
 }
+
+var position = regexp.MustCompile(`\w+\.go:\d+`)

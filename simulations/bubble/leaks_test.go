@@ -8,17 +8,17 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/cause"
 )
 
 func TestLeaks(t *testing.T) {
-	const (
-		goroutine    = "the lock leaves a goroutine behind, started at %s"
-		subscription = "the lock leaves a subscription open, created at %s"
-		call         = "the lock never returns from %s"
-	)
+	goroutine, subscription := want{cause.Leak, true, "goroutine"}, want{cause.Leak, true, "subscription"}
+	call := want{cause.NeverReturns, true, ""}
 	for _, c := range []struct {
-		name, sentence string
-		do             func(t *testing.T, l testLock)
+		name string
+		want want
+		do   func(t *testing.T, l testLock)
 	}{
 		{"a ticker's goroutine", goroutine, func(_ *testing.T, l testLock) {
 			ticker := time.NewTicker(time.Second)
@@ -83,13 +83,13 @@ func TestLeaks(t *testing.T) {
 			require.NoError(t, closed.Close())
 		}},
 	} {
-		t.Run(c.name, func(t *testing.T) { requireProblem(t, "leaks_test.go", c.sentence, true, c.do) })
+		t.Run(c.name, func(t *testing.T) { requireProblem(t, "leaks_test.go", c.want, c.do) })
 	}
 }
 
 // New may start a goroutine that serves the whole program. That is no fault, but it cannot be simulated.
 func TestGoroutineStartedByNew(t *testing.T) {
-	requireProblem(t, "leaks_test.go", "New starts a goroutine that never ends, at %s", false, New)
+	requireProblem(t, "leaks_test.go", want{cause.GoroutineOfNew, false, ""}, New)
 }
 
 func New(_ *testing.T, l testLock) {
@@ -98,7 +98,7 @@ func New(_ *testing.T, l testLock) {
 }
 
 func TestCommandThatNeverReturns(t *testing.T) {
-	requireProblem(t, "leaks_test.go", "the lock leaves a goroutine behind, started at %s", true, func(t *testing.T, l testLock) {
+	requireProblem(t, "leaks_test.go", want{cause.Leak, true, "goroutine"}, func(t *testing.T, l testLock) {
 		l.nextLine()
 		go func() {
 			for { // the server closes, and the goroutine retries
@@ -109,6 +109,18 @@ func TestCommandThatNeverReturns(t *testing.T) {
 		}()
 		time.Sleep(time.Second)
 	})
+}
+
+// A problem names each line once, also in its sentence.
+func TestSeveralLeaks(t *testing.T) {
+	problem, _ := runLock(t, func(t *testing.T, l testLock) {
+		for range 2 {
+			go func() { select {} }()
+			_ = l.Subscribe(t.Context(), "free").Channel()
+		}
+	})
+	require.Len(t, position.FindAllString(problem.Text, -1), 2, problem.Text)
+	require.Equal(t, "T"+problem.Text[1:]+".", problem.Sentence)
 }
 
 func TestNoLeak(t *testing.T) {

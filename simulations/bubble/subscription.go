@@ -7,6 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"redislocklab/simulations/internal/frames"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/stacktrace"
 )
 
@@ -88,9 +90,11 @@ func (o Origin) calledFrom(function string) bool {
 var calledFromCache sync.Map
 
 // String explains that a subscription of this origin was left behind.
-func (o Origin) String() string {
-	if at, inLock := lockFrame(stacktrace.Callers(o[:])); inLock {
-		return "the lock leaves a subscription open, created at " + at.String()
+func (o Origin) String() string { return o.leftOpen().String() }
+
+func (o Origin) leftOpen() deed {
+	if at, inLock := frames.InLock(stacktrace.Callers(o[:])); inLock {
+		return did(i18n.Text("%s leaves a subscription open, created at %s"), at)
 	}
-	return "the lock leaves a subscription open"
+	return did(i18n.Text("%s leaves a subscription open"))
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/cause"
 )
 
 // gate is a hook that holds every command, as the simulator does while another process runs.
@@ -31,7 +33,7 @@ func (g gate) ProcessHook(redis.ProcessHook) redis.ProcessHook {
 }
 
 func TestMutexHeldDuringCommand(t *testing.T) {
-	const sentence = "the lock holds a mutex during a command (%s), which only make judge can simulate"
+	duringCommand := want{cause.Mutex, false, "during a command"}
 	command := func(l testLock) { l.Get(context.Background(), "key") }
 	for name, do := range map[string]func(l testLock){
 		"in two calls": func(l testLock) {
@@ -86,7 +88,7 @@ func TestMutexHeldDuringCommand(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			requireProblem(t, "watch_test.go", sentence, false, func(t *testing.T, l testLock) {
+			requireProblem(t, "watch_test.go", duringCommand, func(t *testing.T, l testLock) {
 				l.AddHook(make(gate))
 				go do(l)
 				time.Sleep(time.Minute)
@@ -97,8 +99,7 @@ func TestMutexHeldDuringCommand(t *testing.T) {
 }
 
 func TestMutexNeverUnlocked(t *testing.T) {
-	const sentence = "the lock waits for a mutex (%s), which only make judge can simulate"
-	requireProblem(t, "watch_test.go", sentence, false, func(t *testing.T, l testLock) {
+	requireProblem(t, "watch_test.go", want{cause.Mutex, false, "waits for"}, func(t *testing.T, l testLock) {
 		var mu sync.Mutex
 		mu.Lock()
 		l.nextLine()
@@ -135,7 +136,7 @@ func TestEndlessLoop(t *testing.T) {
 	var stop atomic.Bool
 	defer stop.Store(true)
 	never := make(chan struct{}) // from outside of the bubble, which therefore stays blocked after the test
-	requireProblem(t, "watch_test.go", "the lock loops without end at %s", true, func(t *testing.T, l testLock) {
+	requireProblem(t, "watch_test.go", want{cause.EndlessLoop, true, ""}, func(t *testing.T, l testLock) {
 		go func() {
 			l.nextLine()
 			for !stop.Load() {
@@ -155,7 +156,7 @@ func TestSystemCall(t *testing.T) {
 	require.NoError(t, err)
 	defer w.Close()
 	never := make(chan struct{})
-	requireProblem(t, "watch_test.go", "the lock waits at %s for something that is not simulated", false, func(t *testing.T, l testLock) {
+	requireProblem(t, "watch_test.go", want{cause.NotSimulated, false, ""}, func(t *testing.T, l testLock) {
 		l.nextLine()
 		_, _ = r.Read(make([]byte, 1))
 		<-never

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 )
 
@@ -39,10 +40,10 @@ func (rt *ruleTest) concurrentUse() {
 	useShared := func(int) error { return rt.enterAlone(shared, &inside, &entries) }
 	rt.mustLock(other, 5*time.Second)
 	rt.inParallel(30, useShared)
-	rt.check(entries.Load() == 0, "goroutines that acquired the lock of another process", "none", "some")
+	rt.check(entries.Load() == 0, "goroutines that acquired the lock of another process", i18n.Text("none"), i18n.Text("some"))
 	rt.mustUnlock(other, "after goroutines have shared another *Lock")
 	rt.inParallel(30, useShared)
-	rt.check(entries.Load() > 0, "goroutines that acquired the lock", "some", "none")
+	rt.check(entries.Load() > 0, "goroutines that acquired the lock", i18n.Text("some"), i18n.Text("none"))
 }
 
 // enterAlone tries to acquire the lock, and checks that no other goroutine is in the critical section.

@@ -19,6 +19,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 )
 
@@ -50,7 +51,7 @@ const (
 // Rule is something that a lock should do.
 type Rule struct {
 	Name    string
-	Promise string // in one sentence
+	Promise string // in one sentence, in English; the catalogue has its translation
 	Kind    Kind
 	run     func(*ruleTest)
 }
@@ -139,7 +140,7 @@ func (r Rule) Check(t *testing.T, s locks.Subject, errs Errors, in Environment, 
 		}
 		r.run(rt)
 		if r.Kind == Convention {
-			rt.eventually(3*lease, func() bool { return len(rt.keys()) == 0 }, "keys in Redis at the end", "none", "some")
+			rt.eventually(3*lease, func() bool { return len(rt.keys()) == 0 }, "keys in Redis at the end", i18n.Text("none"), i18n.Text("some"))
 		}
 		applies = !rt.hasNoToken
 	})
@@ -203,7 +204,7 @@ func (rt *ruleTest) await(limit time.Duration, done <-chan error, what string) e
 	case err := <-done:
 		return err
 	case <-time.After(limit):
-		rt.fail(what, "an end within "+limit.String(), "none")
+		rt.fail(what, i18n.Sprintf("an end within %s", limit), i18n.Text("none"))
 		return nil
 	}
 }
@@ -239,8 +240,8 @@ func (rt *ruleTest) inParallel(times int, do func(nth int) error) {
 
 // requireEnded checks that a context has ended, with this cause.
 func (rt *ruleTest) requireEnded(ctx context.Context, wanted error, situation string) {
-	rt.check(ctx != nil, "Context "+situation, "a context", "nil")
-	rt.check(ctx.Err() != nil, "Context "+situation, "its end", "a context that has not ended")
+	rt.check(ctx != nil, "Context "+situation, i18n.Text("a context"), "nil")
+	rt.check(ctx.Err() != nil, "Context "+situation, i18n.Text("its end"), i18n.Text("a context that has not ended"))
 	rt.isError(context.Cause(ctx), wanted, "cause of Context "+situation)
 }
 

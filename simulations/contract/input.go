@@ -7,6 +7,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 )
 
@@ -50,7 +51,7 @@ func (rt *ruleTest) rejectsBadInput(method string, call func(locks.Locker, conte
 		l := rt.subject.New(bad.client, bad.name)
 		err := call(l, rt.ctx, bad.ttl)
 		rt.isError(err, rt.errs.Invalid, what)
-		rt.check(strings.Contains(strings.ToLower(err.Error()), bad.argument), what, "an error that names the "+bad.argument, describe(err))
+		rt.check(strings.Contains(strings.ToLower(err.Error()), bad.argument), what, i18n.Sprintf("an error that names the %s", bad.argument), describe(err))
 		rt.isError(l.Unlock(rt.ctx), rt.errs.NotHeld, "Unlock after "+what)
 	}
 	l := rt.subject.New(client, rt.name)

@@ -3,6 +3,8 @@ package contract
 import (
 	"context"
 	"time"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // These rules of waitingContract need a slow or broken connection to Redis.
@@ -63,7 +65,7 @@ func (rt *ruleTest) noConnectionWithoutTimeLimit() {
 	err := rt.await(2*shortLease, async(func() error { return p.Lock(rt.ctx, shortLease) }), what)
 	rt.isError(err, ErrCut, what)
 	took := time.Since(start)
-	rt.check(took >= shortLease, what, "an error after one TTL, which is "+shortLease.String(), "one after "+took.String())
+	rt.check(took >= shortLease, what, i18n.Sprintf("an error after one TTL, which is %s", shortLease), i18n.Sprintf("one after %s", took))
 }
 
 // cutForAWhile interrupts the connection for less than a TTL, so that the waiter does not give up.
@@ -72,7 +74,7 @@ func (rt *ruleTest) cutForAWhile() {
 	p := rt.process()
 	p.wire.Cut()
 	done := rt.lockAsync(rt.ctx, p)
-	rt.check(len(done) == 0, what, "that it retries", "its return")
+	rt.check(len(done) == 0, what, i18n.Text("that it retries"), i18n.Text("its return"))
 	p.wire.Mend()
 	rt.succeeds(lease/2, done, what)
 	rt.mustUnlock(p)

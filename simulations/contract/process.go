@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/locks"
 )
 
@@ -51,7 +52,7 @@ func (p *process) Unlock(ctx context.Context) (err error) {
 	if p.acquired.Load() {
 		err = p.Locker.Unlock(ctx)
 	} else {
-		err = unlockUnacquired(ctx, p.Locker)
+		err = frames.UnlockUnacquired(ctx, p.Locker)
 	}
 	p.transcript.recordResult(p.letter, "Unlock", err)
 	return err
@@ -67,6 +68,3 @@ func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
 
 // Context calls Context. Only the rules of contextContract use it.
 func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }
-
-// unlockUnacquired calls a lock that was never acquired. After a panic, package bubble finds its name in the stack.
-func unlockUnacquired(ctx context.Context, l locks.Locker) error { return l.Unlock(ctx) }

@@ -1,10 +1,15 @@
 package contract
 
 import (
+	"fmt"
 	"testing"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/locks"
 )
 
 func TestTranscriptShowsEveryValueInOneLine(t *testing.T) {
@@ -14,5 +19,27 @@ func TestTranscriptShowsEveryValueInOneLine(t *testing.T) {
 		require.Equal(t, "SET key "+want, describeCommand(redis.NewCmd(t.Context(), "set", "key", value)))
 		require.Equal(t, "EVAL ARGV[1] = "+want, describeCommand(redis.NewCmd(t.Context(), "evalsha", "hash", 0, []byte(value))))
 		require.Equal(t, want, describeReply(redis.NewStringResult(value, nil), nil))
+	}
+}
+
+func TestTranscriptFindsCommonMistakes(t *testing.T) {
+	ctx, wrapped := t.Context(), fmt.Errorf("lock: %v", redis.Nil)
+	for _, c := range []struct {
+		command []any
+		result  error
+		want    cause.Cause
+	}{
+		{[]any{"get", "key"}, nil, ""},
+		{[]any{"get", "key"}, wrapped, cause.ReturnsNil},
+		{[]any{"eval", "local a", 0}, wrapped, cause.ScriptReturnsNil},
+		{[]any{"eval", "local a", 0, time.Second}, wrapped, cause.SendsDuration},
+	} {
+		locks.WithRedis(func(connect func() redis.UniversalClient) {
+			client, lines := connect(), new(transcript)
+			lines.recordCommands("A", client)
+			client.Do(ctx, c.command...)
+			lines.recordResult("A", "Unlock", c.result)
+			require.Equal(t, c.want, lines.cause(), "%v", c.command)
+		})
 	}
 }

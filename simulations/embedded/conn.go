@@ -110,7 +110,8 @@ func (c *bufferedConn) send(data []byte) (int, error) {
 	p := c.current()
 	if _, closed := p.take(nil); closed {
 		var err error
-		if p, err = newPipe(c.dial, c.inbox); err != nil {
+		p, err = newPipe(c.dial, c.inbox)
+		if err != nil {
 			return 0, err
 		}
 		c.mu.Lock()
@@ -163,7 +164,8 @@ func (c *bufferedConn) slowDown() {
 	if now := time.Now(); !now.Equal(c.lastRead) {
 		c.lastRead, c.reads = now, 0
 	}
-	if c.reads++; c.reads > maxReads && !c.strict {
+	c.reads++
+	if c.reads > maxReads && !c.strict {
 		time.Sleep(time.Millisecond)
 		c.lastRead = time.Now()
 	}

@@ -65,7 +65,8 @@ func (s *Server) handleScript(peer *server.Peer, command string, args []string) 
 	}
 	text := args[0]
 	if command == "EVALSHA" {
-		if text = scripts.texts[text]; text == "" {
+		text = scripts.texts[text]
+		if text == "" {
 			return false
 		}
 	}

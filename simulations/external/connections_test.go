@@ -87,7 +87,7 @@ func TestLockSharesConnectionWithCalls(t *testing.T) {
 		time.Sleep(pause)
 		require.Empty(t, p.failed, "a client may check its connection")
 		c.send("PEXPIRE", "lock", "1000")
-		require.Equal(t, sharesConnection, <-p.failed)
+		require.Equal(t, failure(sharesConnection), <-p.failed)
 	}
 }
 

@@ -24,6 +24,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/locks"
 )
 
@@ -94,7 +95,7 @@ func (p *Program) subjectOf(number int) locks.Subject {
 		if !bubble.AtEnd(func() { p.release(number, h.process) }) { // a sample
 			return p.findOffers(client).locker(h)
 		}
-		h.process = p.acquireFor(number, name)
+		frames.AwaitProgram(func() { h.process = p.acquireFor(number, name) })
 		h.execute = (&simulation{server: newUpstream(client, name), process: h.process}).execute
 		h.create(name)
 		return h.offers.simulated().locker(h)

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // A real server may have data that is not the lab's. The guard protects it from a lock that is careless, not from one that
@@ -34,14 +36,14 @@ func (u *upstream) forbids(command []string) (reason string) {
 		return ""
 	}
 	if name := changesWholeServer(command); name != "" {
-		return "the lab does not send " + strings.ToUpper(name) + " to a real server, because it changes more than the keys of the lock"
+		return i18n.Sprintf("the lab does not send %s to a real server, because it changes more than the keys of the lock", strings.ToUpper(name))
 	}
 	if users, err := redis.ParseURL(os.Getenv("REDIS_URL")); err != nil || users.Addr != u.client.Options().Addr {
 		return ""
 	}
 	for _, i := range keysOf(command) {
 		if !strings.Contains(command[i], u.lock) {
-			return fmt.Sprintf("the key %.40q lacks the name of the lock, so it may be one of yours: judge the lock without REDIS_URL", command[i])
+			return i18n.Sprintf("the key %.40q lacks the name of the lock, so it may be one of yours: judge the lock without REDIS_URL", command[i])
 		}
 	}
 	return ""

@@ -7,6 +7,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"redislocklab/simulations/internal/frames"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // holder is one lock object in a process of the program.
@@ -26,7 +29,7 @@ func (h *holder) create(name string) {
 	h.process.locks.beginRun(name)
 	result, err := h.call(context.Background(), "new "+name)
 	if err != nil {
-		h.process.refuse(failure("the program cannot create a lock: " + err.Error()))
+		h.process.refuse(failure(i18n.Sprintf("the program cannot create a lock: %s", err)))
 	}
 	h.offers = offersOf(result)
 }
@@ -37,7 +40,8 @@ func (h *holder) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 
 // acquire makes a call that acquires the lock, and asks for the fencing token of the acquisition.
 func (h *holder) acquire(ctx context.Context, ttl time.Duration, call string) (acquired bool, err error) {
-	if acquired, err = h.ask(ctx, call); !acquired {
+	acquired, err = h.ask(ctx, call)
+	if !acquired {
 		return false, err
 	}
 	if h.offers.token {
@@ -45,8 +49,9 @@ func (h *holder) acquire(ctx context.Context, ttl time.Duration, call string) (a
 		if err != nil {
 			return false, err
 		}
-		if h.fencingToken, err = strconv.ParseInt(result, 10, 64); err != nil {
-			h.process.refuse(failure(fmt.Sprintf(`the program answers "token" with %.40q instead of a number`, result)))
+		h.fencingToken, err = strconv.ParseInt(result, 10, 64)
+		if err != nil {
+			h.process.refuse(failure(i18n.Sprintf(`the program answers "token" with %.40q instead of a number`, result)))
 		}
 	}
 	h.process.locks.setAcquired()
@@ -72,13 +77,13 @@ func (h *holder) ask(ctx context.Context, text string) (yes bool, err error) {
 	}
 	if result != "true" && result != "false" {
 		name, _, _ := strings.Cut(text, " ")
-		h.process.refuse(failure(fmt.Sprintf("the program answers %q with %.40q instead of true or false", name, result)))
+		h.process.refuse(failure(i18n.Sprintf("the program answers %q with %.40q instead of true or false", name, result)))
 	}
 	return result == "true", nil
 }
 
 func (h *holder) call(ctx context.Context, text string) (result string, err error) {
-	result = h.execute(ctx, text)
+	frames.AwaitProgram(func() { result = h.execute(ctx, text) })
 	if message, failed := strings.CutPrefix(result, "error"); failed {
 		return "", errors.New(strings.Join(strings.Fields(message), " ")) // in one line
 	}

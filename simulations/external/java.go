@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 )
 
 //go:embed java/LabRunner.java
@@ -31,12 +33,15 @@ func (p *Program) forJava() (command string, environment []string, err error) {
 		return p.command, nil, nil
 	}
 	if p.runner == "" {
-		if p.runner, err = compileRunner(startPatience); err != nil {
+		p.runner, err = compileRunner(startPatience)
+		if err != nil {
 			return "", nil, err
 		}
 	}
 	classPath = p.runner + string(filepath.ListSeparator) + classPath
-	return "java " + javaOptions + " LabRunner", []string{"JAVA_LOCK=" + class, "CLASSPATH=" + classPath}, nil
+	missing := url.QueryEscape(i18n.Text("%s; these paths in JAVA_CP do not exist: %s")) // Java may read its environment as ASCII
+	environment = []string{"JAVA_LOCK=" + class, "CLASSPATH=" + classPath, "LAB_MISSING_PATHS=" + missing}
+	return "java " + javaOptions + " LabRunner", environment, nil
 }
 
 // runnerClasses has the class files of the runner, by the path of the javac that has compiled them.
@@ -44,10 +49,12 @@ var runnerClasses sync.Map // string -> fs.FS
 
 // compileRunner returns a new folder with the classes of the runner.
 func compileRunner(limit time.Duration) (folder string, err error) {
-	if folder, err = os.MkdirTemp("", "redislocklab-java"); err != nil {
+	folder, err = os.MkdirTemp("", "redislocklab-java")
+	if err != nil {
 		return "", err
 	}
-	if err = writeRunner(folder, limit); err != nil {
+	err = writeRunner(folder, limit)
+	if err != nil {
 		_ = os.RemoveAll(folder)
 		return "", err
 	}
@@ -90,9 +97,9 @@ func compile(limit time.Duration, args ...string) error {
 	output, err := javac.CombinedOutput()
 	switch {
 	case errors.Is(err, exec.ErrNotFound):
-		return errors.New("a lock in Java needs a JDK, and javac is not in the PATH")
+		return i18n.Errorf("a lock in Java needs a JDK, and javac is not in the PATH")
 	case ctx.Err() != nil:
-		return fmt.Errorf("javac has not finished within %s", limit)
+		return i18n.Errorf("javac has not finished within %s", limit)
 	case err != nil:
 		return fmt.Errorf("javac: %w: %s", err, strings.TrimSpace(string(output)))
 	}

@@ -31,7 +31,7 @@ func TestSlowCompilerIsProgress(t *testing.T) {
 	defer program.Close()
 	p := program.startProcess()
 	defer p.kill()
-	require.Equal(t, "javac: exit status 1: no", <-p.failed)
+	require.Equal(t, failure("javac: exit status 1: no"), <-p.failed)
 	require.GreaterOrEqual(t, standin.Heart.Load()-before, int64(2))
 }
 

@@ -13,6 +13,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/maven"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
@@ -73,13 +74,16 @@ func TestMissingClassPathIsNamed(t *testing.T) {
 	output, err := exec.Command("javac", "-d", classes, source).CombinedOutput()
 	require.NoError(t, err, "%s", output)
 	require.NoError(t, os.Remove(filepath.Join(classes, "Client.class")))
-	const missing = "; these paths in JAVA_CP do not exist: nowhere/*, no.jar"
+	i18n.Use("zh") // the text must reach Java and come back in any locale
+	defer i18n.Use("")
+	t.Setenv("LC_ALL", "C")
+	missing := i18n.Sprintf("%s; these paths in JAVA_CP do not exist: %s", "", "nowhere/*, no.jar")
 	path := strings.Join([]string{classes, "nowhere/*", "no.jar", classes + "/*"}, string(filepath.ListSeparator))
 
 	noClass := New(commands.Java("shop.Adapter", path), ".")
 	defer noClass.Close()
 	p := noClass.acquire(0)
-	require.Equal(t, "the program has ended (exit status 1)", <-p.failed)
+	require.Contains(t, (<-p.failed).Reason, "exit status 1")
 	require.Equal(t, "java.lang.ClassNotFoundException: shop.Adapter"+missing, p.lastOutput())
 
 	noClient := New(commands.Java("Adapter", path), ".")

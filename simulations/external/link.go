@@ -45,7 +45,8 @@ func (l *link) read() {
 	for in := bufio.NewReader(l.net); ; {
 		reply, err := readReply(in)
 		if err != nil {
-			if l.err = err; l.subscribes.Load() && !l.closed.Load() {
+			l.err = err
+			if l.subscribes.Load() && !l.closed.Load() {
 				_ = l.program.Close() // so that its client subscribes again
 			}
 			return
@@ -149,7 +150,8 @@ func (l *link) endTransaction() { l.queued, l.watching, l.lostWatch = 0, false, 
 func (l *link) queue(commands [][]string) (reply serverReply, err error) {
 	for _, command := range slices.Concat([][]string{{"MULTI"}}, commands)[l.queued:] {
 		l.queued++
-		if reply, err = l.send(command...); err != nil {
+		reply, err = l.send(command...)
+		if err != nil {
 			break
 		}
 	}

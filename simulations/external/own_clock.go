@@ -6,9 +6,11 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
-const ownClockFeature = "its own clock"
+var ownClockFeature = i18n.Mark("its own clock")
 
 // ownClock notices that a program sends the time of its own clock, which is not that of the simulation. One timestamp
 // proves nothing: it may be a random number, or the start of the process.

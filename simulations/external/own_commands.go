@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // The lists through which a program gets its calls and returns their results.
@@ -87,7 +89,8 @@ func (c *connection) client(args []string) any {
 		if len(args) != 2 {
 			return wrongArguments("client|setname")
 		}
-		if c.name = args[1]; args[1] == "" {
+		c.name = args[1]
+		if args[1] == "" {
 			c.name = nil
 		}
 	case "TRACKING":
@@ -119,7 +122,7 @@ func wrongArguments(command string) error {
 // returnResult returns the result of a call to the lab. A second one would be taken for that of the next call.
 func (p *process) returnResult(result string) {
 	if !p.awaitsResult.CompareAndSwap(true, false) {
-		p.fail("the program returns a result without a call")
+		p.fail(i18n.Text("the program returns a result without a call"))
 		return
 	}
 	select {
@@ -140,7 +143,7 @@ func (c *connection) nextCall(timeout string, following [][]string) any {
 	}
 	check := func(blocked [][]string) {
 		if slices.ContainsFunc(blocked, func(command []string) bool { return !isOwn(command) }) {
-			c.process.fail(sharesConnection)
+			c.process.fail(i18n.Text(sharesConnection))
 		}
 	}
 	check(following)

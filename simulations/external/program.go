@@ -1,7 +1,6 @@
 package external
 
 import (
-	"fmt"
 	"io"
 	"maps"
 	"net"
@@ -13,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
 )
 
@@ -90,13 +90,14 @@ func (source *Program) startProcess() *process {
 		Stdout: &p.output, Stderr: &p.output,
 		WaitDelay: time.Second, // for processes that it has started, which keep the output open
 	}
-	if p.running, err = start(program, command); err != nil {
-		p.fail("the program does not start: " + err.Error())
+	p.running, err = start(program, command)
+	if err != nil {
+		p.fail(i18n.Sprintf("the program does not start: %s", err))
 		return p
 	}
 	go func() {
 		_ = program.Wait()
-		p.fail(fmt.Sprintf("the program has ended (%s)", program.ProcessState))
+		p.fail(i18n.Sprintf("the program has ended (%s)", program.ProcessState))
 	}()
 	return p
 }

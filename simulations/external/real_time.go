@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 )
 
@@ -151,5 +152,5 @@ func (p *Program) AwaitCommandBetweenCalls(limit time.Duration) (reason string) 
 }
 
 func sendsBetweenCalls(command string) string {
-	return "the program sends " + command + " between two calls"
+	return i18n.Sprintf("the program sends %s between two calls", command)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
 )
 
@@ -23,7 +24,7 @@ func (p *process) refuse(refusal parent.Ending) {
 	refusal.Stacks = goPanic.FindString(p.output.String())
 	if printed := p.lastOutput(); printed != "" {
 		inOneLine := strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
-		refusal.Reason = fmt.Sprintf("%s; its last output: %s", refusal.Reason, inOneLine)
+		refusal.Reason = i18n.Sprintf("%s; its last output: %s", refusal.Reason, inOneLine)
 	}
 	exit(refusal)
 }
@@ -34,7 +35,7 @@ var goPanic = regexp.MustCompile(`(?ms)^panic: .*^goroutine \d+ .*`)
 // RefuseSimulation ends this process, because the program uses a feature that the simulation lacks. It may be judged in
 // real time.
 func RefuseSimulation(feature string) {
-	exit(parent.Ending{Kind: parent.MetLimit, Reason: fmt.Sprintf("the program uses %s, which cannot be simulated", feature)})
+	exit(parent.Ending{Kind: parent.MetLimit, Reason: i18n.Sprintf("the program uses %s, which cannot be simulated", i18n.Lookup(feature))})
 }
 
 func exit(refusal parent.Ending) {

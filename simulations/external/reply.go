@@ -69,7 +69,8 @@ func (r *serverReply) read(in *bufio.Reader) (value any, err error) {
 	}
 	values := make([]any, n)
 	for i := range values {
-		if values[i], err = r.read(in); err != nil {
+		values[i], err = r.read(in)
+		if err != nil {
 			return nil, err
 		}
 	}

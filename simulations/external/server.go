@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
 )
 
@@ -72,7 +73,8 @@ func (c *connection) read() (commands [][]string, err error) {
 		if err != nil || len(command) == 0 {
 			return nil, errors.Join(err, errors.New("no command"))
 		}
-		if commands = append(commands, command); c.in.Buffered() == 0 {
+		commands = append(commands, command)
+		if c.in.Buffered() == 0 {
 			return commands, nil
 		}
 	}
@@ -162,11 +164,8 @@ func commandsIn(text []byte) (commands [][]string) {
 // unsupported commands would change what the connection is used for.
 var unsupported = []string{"monitor", "sync", "psync", "reset"}
 
-const notSupported = ", which the lab does not support"
-
 // reject ends the judgement because of a command, and returns the reply to it.
-func (p *process) reject(command string) error {
-	reason := "the program sends " + command + notSupported
+func (p *process) reject(reason string) error {
 	p.fail(reason)
 	return errors.New("ERR " + reason)
 }
@@ -176,8 +175,9 @@ func (p *process) forward(r *request) reply {
 	p.hasSent.Store(true)
 	name := ""
 	for _, command := range r.commands {
-		if name = strings.ToUpper(command[0]); slices.Contains(unsupported, strings.ToLower(name)) {
-			return reply{err: p.reject(name).Error()}
+		name = strings.ToUpper(command[0])
+		if slices.Contains(unsupported, strings.ToLower(name)) {
+			return reply{err: p.reject(i18n.Sprintf("the program sends %s, which the lab does not support", name)).Error()}
 		}
 	}
 	if p.locks.isLeftOver(r) {

@@ -13,6 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/parent"
 	"redislocklab/simulations/realredis"
 )
 
@@ -120,7 +121,9 @@ func TestCommandsBetweenCalls(t *testing.T) {
 
 	p.inRun.Store(true)
 	p.forward(renew)
-	require.Equal(t, "the program sends PEXPIRE between two calls", <-p.failed)
+	refusal := <-p.failed
+	require.Equal(t, parent.NeedsRealTime, refusal.Kind)
+	require.Contains(t, refusal.Reason, "PEXPIRE")
 
 	p.inRealTime.Store(true)
 	want := reply{values: []any{int64(1)}}

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Subscriptions exist only in real time. As for a lock in Go, they are no steps of the run.
@@ -24,7 +26,8 @@ func (p *process) useServer(server *upstream) {
 	if p.server != nil {
 		p.server.close()
 	}
-	if p.server = server; server == nil {
+	p.server = server
+	if server == nil {
 		return
 	}
 	for _, c := range p.subscribers {
@@ -60,7 +63,7 @@ func (c *connection) changeSubscriptions(name string, args []string) {
 	defer p.mu.Unlock()
 	if p.server == nil {
 		if p.inRun.Load() {
-			p.failWith(unscheduled("the program sends " + strings.ToUpper(name) + ", which cannot be simulated"))
+			p.failWith(unscheduled(i18n.Sprintf("the program sends %s, which cannot be simulated", strings.ToUpper(name))))
 		}
 		write(c.out, errors.New(runIsOver.err), c.version)
 		return

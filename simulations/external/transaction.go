@@ -4,6 +4,8 @@ import (
 	"errors"
 	"slices"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // transaction is what a connection has sent after MULTI. The server gets each command at once, because it may refuse to
@@ -38,7 +40,7 @@ func (c *connection) answerInTransaction(name string, command []string) {
 		end()
 	case isSubscription(name) || isOwn(command) && name != "ping" && name != "info":
 		c.multi.failed = true
-		answer(c.process.reject(strings.ToUpper(name) + " after MULTI"))
+		answer(c.process.reject(i18n.Sprintf("the program sends %s after MULTI, which the lab does not support", strings.ToUpper(name))))
 	default:
 		r := &request{commands: append(slices.Clone(c.multi.commands), c.process.databases.separate(c.database, command)), queued: true}
 		if c.forward(r) {

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // CheckTry refuses a program whose "try" does not use the server of the lab, or waits for the lock: each run would then
@@ -17,9 +19,9 @@ func (p *Program) CheckTry(connect func() redis.UniversalClient) {
 	first.hasSent.Store(false) // clients may send something when they connect
 	acquired, err := holder.TryLock(ctx, lease)
 	if !first.hasSent.Load() {
-		reason := "the program sent nothing to REDIS_URL"
+		reason := i18n.Text("the program sent nothing to REDIS_URL")
 		if err != nil {
-			reason += ": " + err.Error()
+			reason = i18n.Sprintf("the program sent nothing to REDIS_URL: %s", err)
 		}
 		first.refuse(failure(reason))
 	}
@@ -28,7 +30,7 @@ func (p *Program) CheckTry(connect func() redis.UniversalClient) {
 	}
 	other := lock.As(1).New(connect(), name)
 	if alwaysWaits(func() { _, _ = other.TryLock(ctx, lease) }) {
-		p.inRealTime[1].refuse(failure(`the program waits in "try", which must return false at once if another process holds the lock`))
+		p.inRealTime[1].refuse(failure(i18n.Text(`the program waits in "try", which must return false at once if another process holds the lock`)))
 	}
 	_ = holder.Unlock(ctx)
 }

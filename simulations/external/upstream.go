@@ -40,7 +40,8 @@ func (u *upstream) linkOf(from origin) (l *link, err error) {
 	l = u.links[from.connection]
 	u.mu.Unlock()
 	if old := l; old == nil || old.isBroken() {
-		if l, err = u.open(from.connection); err != nil {
+		l, err = u.open(from.connection)
+		if err != nil {
 			return nil, err
 		}
 		if old != nil {
@@ -48,7 +49,8 @@ func (u *upstream) linkOf(from origin) (l *link, err error) {
 			l.transactions, l.lostWatch = old.transactions, old.watching || old.lostWatch
 		}
 	}
-	if err = l.catchUp(from); err != nil {
+	err = l.catchUp(from)
+	if err != nil {
 		l.close()
 	}
 	return l, err

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 )
 
@@ -72,7 +73,8 @@ type watcher struct {
 
 // check returns why the program cannot go on; "": it can.
 func (w *watcher) check(now sight) (reason string) {
-	if w.silent += watchInterval; now.progress != w.last.progress || now.heldBack || now.blocked {
+	w.silent += watchInterval
+	if now.progress != w.last.progress || now.heldBack || now.blocked {
 		w.silent = 0
 	}
 	if now.call != w.last.call {
@@ -80,7 +82,8 @@ func (w *watcher) check(now sight) (reason string) {
 	} else if !now.heldBack && now.progress > 1 {
 		w.inCall += watchInterval
 	}
-	if w.last = now; now.call == nil {
+	w.last = now
+	if now.call == nil {
 		return ""
 	}
 	name, _, _ := strings.Cut(*now.call, " ")
@@ -90,11 +93,11 @@ func (w *watcher) check(now sight) (reason string) {
 	}
 	switch {
 	case w.silent >= patience:
-		return fmt.Sprintf("the program has not answered %q for %s", name, patience)
+		return i18n.Sprintf("the program has not answered %q for %s", name, patience)
 	case w.inCall >= limit:
-		return fmt.Sprintf("the program has not returned from %q within %s", name, limit.Round(time.Second))
+		return i18n.Sprintf("the program has not returned from %q within %s", name, limit.Round(time.Second))
 	case now.commands > maxCommands && name != "lock":
-		return fmt.Sprintf("the program has not returned from %q after %d commands", name, maxCommands)
+		return i18n.Sprintf("the program has not returned from %q after %d commands", name, maxCommands)
 	}
 	return ""
 }

@@ -26,14 +26,16 @@ func measureLease(t *testing.T, subject locks.Subject) (clear bool) {
 	story := func(w *world.World) {
 		owned := func() bool { w.Advance(0); return w.Owner() != "" }
 		w.A.TryLock(world.TTL)
-		if clear = owned(); !clear {
+		clear = owned()
+		if !clear {
 			return
 		}
 		w.A.Kill() // it may have a watchdog
 		passed := time.Duration(0)
 		for _, lease := range possibleLeases {
 			w.Advance(lease - passed)
-			if passed = lease; !owned() {
+			passed = lease
+			if !owned() {
 				extra = lease - world.TTL
 				return
 			}

@@ -8,6 +8,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
@@ -55,6 +56,7 @@ func TestCheckLocksWithoutKey(t *testing.T) {
 		excludes := preflight.Check(t, locks.Subject{Nodes: servers, NewOn: newOn(false)}).Said
 		require.NotNil(t, excludes)
 		require.Equal(t, verdict.NotJudged, excludes.Verdict, "%d servers: %s", servers, excludes)
+		require.Equal(t, cause.UnclearKey, excludes.Cause)
 
 		admitsAll := preflight.Check(t, locks.Subject{Nodes: servers, NewOn: newOn(true)}).Said
 		require.NotNil(t, admitsAll)
@@ -88,5 +90,41 @@ func TestCheckLockWithLeaseInValue(t *testing.T) {
 		require.NotNil(t, found.Admission)
 		require.Equal(t, extra, found.Admission.ExtraLease)
 		require.Equal(t, found, preflight.Check(t, found.Adapt(subject)), "the result is the same for the adapted lock")
+	}
+}
+
+// faulty is a lock with SET NX, which does not work for one cause.
+type faulty struct {
+	client redis.UniversalClient
+	key    string
+	cause  cause.Cause
+}
+
+func (l faulty) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	switch l.cause {
+	case cause.CannotAcquire:
+		return false, nil
+	case cause.Panic:
+		panic("no token")
+	case cause.MissingFeature:
+		l.client.Do(ctx, "WAIT", 1, 0)
+	}
+	return l.client.SetNX(ctx, l.key, "held", ttl).Result()
+}
+
+func (l faulty) Unlock(ctx context.Context) error {
+	if l.cause == cause.DoesNotRelease {
+		return nil
+	}
+	return l.client.Del(ctx, l.key).Err()
+}
+
+func TestCheckNamesTheCause(t *testing.T) {
+	for _, want := range []cause.Cause{cause.CannotAcquire, cause.DoesNotRelease, cause.Panic, cause.MissingFeature} {
+		said := preflight.Check(t, locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
+			return faulty{client, "lock:{" + name + "}", want}
+		}}).Said
+		require.NotNil(t, said, want)
+		require.Equal(t, want, said.Cause, "%s", said)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -12,7 +13,8 @@ import (
 // checkUse checks that B can acquire the lock after A has used it alone, and that the key does not remain then.
 func (c *checks) checkUse() {
 	c.acquire(c.A)
-	if c.finish(c.A); !c.entered(c.A) {
+	c.finish(c.A)
+	if !c.entered(c.A) {
 		return // checkAcquire says why
 	}
 	c.A.Unlock()
@@ -20,14 +22,15 @@ func (c *checks) checkUse() {
 	c.Advance(judge.Promptly)
 	stays := c.look() != nil
 	c.B.TryLock(world.TTL)
-	switch c.finish(c.B); {
+	c.finish(c.B)
+	switch {
 	case c.Lacks() != "":
 	case c.A.InCall():
-		c.unsound(cause.UnlockHangs, "Unlock does not return")
+		c.unsound(cause.UnlockHangs, i18n.Text("Unlock does not return"))
 	case !c.entered(c.B):
-		c.unsound(cause.DoesNotRelease, "Unlock does not release the lock")
+		c.unsound(cause.DoesNotRelease, i18n.Text("Unlock does not release the lock"))
 	case stays && c.subject.Admission == nil && !c.admitsAnother():
-		c.seen.unclearKey("the key still exists when the lock is free, and does not show the owner")
+		c.seen.unclearKey(i18n.Text("the key still exists when the lock is free, and does not show the owner"))
 	}
 }
 

@@ -5,7 +5,7 @@
 package verdict
 
 import (
-	"fmt"
+	"testing"
 
 	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/drawing"
@@ -14,7 +14,6 @@ import (
 	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/world"
 )
 
@@ -51,6 +50,7 @@ type Report struct {
 	Violation judge.Violation `json:"violation,omitzero"`  // of a promise that was checked, if Broken
 	Reason    string          `json:"reason,omitempty"`    // if NotJudged or NotOffered
 	Lacks     string          `json:"lacks,omitempty"`     // the command that is the reason, because the embedded Redis lacks it: "HPEXPIRE"
+	Sentence  string          `json:"sentence,omitempty"`  // Violation.Text as a whole sentence, if the lock has ended its bubble
 	Trace     trace.Trace     `json:"events,omitempty"`    // of the race, or of the run that breaks a promise
 	Point     int             `json:"point,omitempty"`     // the number of events with which the race has made its point; 0: all
 	Schedule  string          `json:"schedule,omitempty"`  // replays the run; "" for a race
@@ -70,7 +70,8 @@ func Of(w *world.World) Report {
 		}
 	}
 	if r.Lacks != "" {
-		r.Verdict, r.Cause, r.Reason = NotJudged, cause.MissingFeature, r.Lacks+" is unknown to the embedded Redis"
+		r.Verdict, r.Cause = NotJudged, cause.MissingFeature
+		r.Reason = i18n.Sprintf("%s is unknown to the embedded Redis", i18n.Lookup(r.Lacks))
 	} else if v := w.Broken(); v != nil {
 		r.Verdict, r.Violation = Broken, *v
 	}
@@ -82,7 +83,8 @@ func OfProblem(problem *bubble.Problem) Report {
 	if !problem.Fault {
 		return Report{Verdict: NotJudged, Cause: problem.Cause, Reason: problem.Text}
 	}
-	return Report{Verdict: Broken, Cause: problem.Cause, Violation: judge.Violation{Invariant: judge.Sound, Text: problem.Text}}
+	violation := judge.Violation{Invariant: judge.Sound, Text: problem.Text}
+	return Report{Verdict: Broken, Cause: problem.Cause, Violation: violation, Sentence: problem.Sentence}
 }
 
 // secondHalf explains why a lock can break no-orphan in a race, and keep it in every interleaving.
@@ -92,25 +94,26 @@ const secondHalf = "Only locks that can wait promise this half of no-orphan, abo
 func (r Report) String() string {
 	switch r.Verdict {
 	case NotOffered:
-		return "Not for this lock: " + r.Reason + ".\n"
+		return i18n.Sprintf("Not for this lock: %s.", r.Reason) + "\n"
 	case NotJudged:
 		if r.Lacks != "" {
-			return "The embedded Redis does not support " + r.Lacks + ".\nREDIS_URL=redis://127.0.0.1:6379 runs the race on your own server.\n"
+			return i18n.Sprintf("The embedded Redis does not support %s.", i18n.Lookup(r.Lacks)) + "\n" +
+				i18n.Text("REDIS_URL=redis://127.0.0.1:6379 runs the race on your own server.") + "\n"
 		}
-		return "Not judged: " + r.Reason + ".\n"
+		return i18n.Sprintf("Not judged: %s.", r.Reason) + "\n"
 	case Broken:
 		if len(r.Trace) == 0 {
 			return r.violation() + "\n"
 		}
 		text := drawing.Lanes(r.Trace) + "\n" + r.violation() + "\n"
 		if r.Violation.Invariant == judge.NoOrphan && r.Trace[len(r.Trace)-1].Conflict.Kind == trace.OwnKey {
-			text += translate.Text(secondHalf) + "\n"
+			text += i18n.Text(secondHalf) + "\n"
 		}
 		if lines := drawing.SourceLines(r.Trace); lines != "" {
 			text += lines + "\n"
 		}
 		if r.Tries > 0 {
-			text += fmt.Sprintf("The lock is nondeterministic: this run broke the promise at attempt %d.\n", r.Tries)
+			text += i18n.Sprintf("The lock is nondeterministic: this run broke the promise at attempt %d.", r.Tries) + "\n"
 		}
 		return text
 	}
@@ -127,3 +130,14 @@ func (r Report) Shown() trace.Trace {
 
 // violation describes the violation, which may quote an error or a panic of the lock.
 func (r Report) violation() string { return printable.Text(r.Violation.String(), 4000) }
+
+// Require fails t unless the verdict is as expected. If it is Broken, the promise must be that one.
+func (r Report) Require(t *testing.T, want Verdict, about judge.Invariant) {
+	t.Helper()
+	if r.Verdict != want {
+		t.Fatalf("expected the verdict %s, got %s\n\n%s", want, r.Verdict, r)
+	}
+	if r.Verdict == Broken && r.Violation.Invariant != about {
+		t.Fatalf("expected that %s breaks, got %s\n\n%s", about, r.Violation.Invariant, r)
+	}
+}

@@ -1,8 +1,7 @@
 package verdict
 
 import (
-	"fmt"
-
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/world"
 )
 
@@ -12,18 +11,19 @@ import (
 func RunRace(s world.Scenario, inWorld func(run func(w *world.World))) Report {
 	run := func(nth int) (report Report, struck bool) {
 		inWorld(func(w *world.World) {
-			offered := false
-			if offered, struck = w.RunScenario(s, nth); offered {
+			var offered bool
+			offered, struck = w.RunScenario(s, nth)
+			if offered {
 				report = ofScenario(w)
 			} else {
 				report.Verdict = NotOffered
 				switch {
 				case s.Nodes > len(w.Redis):
-					report.Reason = fmt.Sprintf("the race needs %d Redis servers, and the lock uses %d", s.Nodes, len(w.Redis))
+					report.Reason = i18n.Sprintf("the race needs %d Redis servers, and the lock uses %d", s.Nodes, len(w.Redis))
 				case s.Renews:
-					report.Reason = "the lock has no Context()"
+					report.Reason = i18n.Text("the lock has no Context()")
 				default:
-					report.Reason = "the lock has no Lock(ctx, ttl)"
+					report.Reason = i18n.Text("the lock has no Lock(ctx, ttl)")
 				}
 			}
 		})
@@ -32,7 +32,8 @@ func RunRace(s world.Scenario, inWorld func(run func(w *world.World))) Report {
 	report, struck := run(1)
 	for nth := 2; struck && report.Verdict == Holds; nth++ {
 		var next Report
-		if next, struck = run(nth); struck { // the call has an nth command
+		next, struck = run(nth)
+		if struck { // the call has an nth command
 			report = next
 		}
 	}

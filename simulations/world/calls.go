@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
@@ -85,7 +86,7 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 		if a.acquired {
 			err = a.lock.Unlock(ctx)
 		} else {
-			err = unlockUnacquired(ctx, a.lock)
+			err = frames.UnlockUnacquired(ctx, a.lock)
 		}
 	})
 	switch {
@@ -176,6 +177,3 @@ func (a *Actor) recordError(call string, err error) {
 	}
 	a.process.Record(trace.Event{Kind: trace.Failed, Call: call, Error: text})
 }
-
-// unlockUnacquired calls a lock that was never acquired. After a panic, package bubble finds its name in the stack.
-func unlockUnacquired(ctx context.Context, l locks.Locker) error { return l.Unlock(ctx) }

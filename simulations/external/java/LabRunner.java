@@ -8,6 +8,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.Socket;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class LabRunner {
         } catch (EOFException e) {
             System.exit(0); // the lab has ended
         } catch (ReflectiveOperationException | LinkageError e) {
-            System.err.println(describe(e));
+            System.err.write((describe(e) + "\n").getBytes(StandardCharsets.UTF_8));
         }
         System.exit(1); // also if the adapter has started threads
     }
@@ -85,7 +86,7 @@ public final class LabRunner {
     }
 
     /** Java ignores paths that do not exist. Describes an error, with those that can be its cause. */
-    private static String describe(Throwable error) {
+    private static String describe(Throwable error) throws IOException {
         List<String> missing = new ArrayList<>();
         if (error instanceof ClassNotFoundException || error instanceof NoClassDefFoundError) {
             for (String path : System.getenv("CLASSPATH").split(File.pathSeparator)) {
@@ -94,7 +95,8 @@ public final class LabRunner {
                 }
             }
         }
-        return error + (missing.isEmpty() ? "" : "; these paths in JAVA_CP do not exist: " + String.join(", ", missing));
+        String format = URLDecoder.decode(System.getenv("LAB_MISSING_PATHS"), "UTF-8"); // in the language of the lab
+        return missing.isEmpty() ? error.toString() : String.format(format, error, String.join(", ", missing));
     }
 
     private String execute(String call, String argument) throws Exception {

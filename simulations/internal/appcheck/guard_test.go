@@ -120,3 +120,6 @@ func TestSelectAfterAnExpiry(t *testing.T) {
 	}
 	t.Fatal("no exploration has noticed the select")
 }
+
+// never is from outside of all bubbles.
+var never = make(chan struct{})

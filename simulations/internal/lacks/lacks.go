@@ -1,5 +1,5 @@
 // Package lacks recognizes what a real Redis can do and the embedded one cannot. A run in which a lock uses such a
-// feature says nothing about the lock.
+// feature says nothing about the lock. Features have English names: print them with i18n.Lookup.
 package lacks
 
 import (
@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // InCommand returns the command with the option that the embedded Redis lacks, or only imitates; "": there is none. The
@@ -28,7 +30,7 @@ func InCommand(command string, args []string) string {
 		}
 	case "SUBSCRIBE", "PSUBSCRIBE":
 		if slices.ContainsFunc(args, func(channel string) bool { return strings.HasPrefix(channel, "__key") }) {
-			return "keyspace events"
+			return i18n.Mark("keyspace events")
 		}
 	}
 	return ""
@@ -39,13 +41,14 @@ var refusal = regexp.MustCompile(`unknown subcommand|not supported|unsupported c
 
 // InError returns what the embedded Redis lacks, if that is why it has answered a command with this error; "": it is not.
 func InError(command, firstArg, message string) string {
-	switch command = strings.ToUpper(command); {
+	command = strings.ToUpper(command)
+	switch {
 	case !refusal.MatchString(message):
 		return ""
 	case strings.HasPrefix(command, "EVAL"):
-		return "a command of the script"
+		return i18n.Mark("a command of the script")
 	case command == "DELEX":
-		return "an option of DELEX"
+		return i18n.Mark("an option of DELEX")
 	}
 	return command + " " + strings.ToUpper(firstArg)
 }
@@ -64,7 +67,7 @@ var (
 // InScript returns what a Lua script uses and the embedded Redis lacks; "": nothing.
 func InScript(text string) string {
 	if strings.HasPrefix(text, "#!") {
-		return "the script header #!lua"
+		return i18n.Mark("the script header #!lua")
 	}
 	if found := missingLua.FindStringSubmatch(notCode.ReplaceAllString(text, " ")); found != nil {
 		return found[1]

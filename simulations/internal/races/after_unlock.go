@@ -1,6 +1,7 @@
 package races
 
 import (
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -9,7 +10,7 @@ import (
 var afterUnlock = Race{
 	Scenario: world.Scenario{
 		Name:  "after-unlock",
-		What:  "the key is watched after Unlock",
+		What:  i18n.Mark("the key is watched after Unlock"),
 		About: judge.NoOrphan,
 	},
 	Solution: "5",

@@ -1,6 +1,7 @@
 package races
 
 import (
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -9,7 +10,7 @@ import (
 var longWork = Race{
 	Scenario: world.Scenario{
 		Name:  "long-work",
-		What:  "the holder works, and another keeps trying",
+		What:  i18n.Mark("the holder works, and another keeps trying"),
 		About: judge.Exclusion,
 	},
 	Solution: "5",

@@ -3,6 +3,7 @@ package races
 import (
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -12,7 +13,7 @@ import (
 var NoWakeUp = Race{
 	Scenario: world.Scenario{
 		Name:  "no-wake-up",
-		What:  "a waiter is never woken",
+		What:  i18n.Mark("a waiter is never woken"),
 		About: judge.BoundedWait,
 		Waits: true,
 	},

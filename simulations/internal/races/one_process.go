@@ -1,6 +1,7 @@
 package races
 
 import (
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,7 +11,7 @@ import (
 var oneProcess = Race{
 	Scenario: world.Scenario{
 		Name:       "one-process",
-		What:       "two goroutines have a lock object each",
+		What:       i18n.Mark("two goroutines have a lock object each"),
 		About:      judge.OwnerOnly,
 		OneProcess: true,
 	},

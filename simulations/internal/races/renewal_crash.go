@@ -1,6 +1,7 @@
 package races
 
 import (
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -9,7 +10,7 @@ import (
 var renewalCrash = Race{
 	Scenario: world.Scenario{
 		Name:  "renewal-crash",
-		What:  "the holder crashes after some renewals",
+		What:  i18n.Mark("the holder crashes after some renewals"),
 		About: judge.NoOrphan,
 	},
 	Solution: "5",

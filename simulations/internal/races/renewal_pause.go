@@ -3,6 +3,7 @@ package races
 import (
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -12,7 +13,7 @@ import (
 var renewalPause = Race{
 	Scenario: world.Scenario{
 		Name:  "renewal-pause",
-		What:  "the holder is paused inside a renewal",
+		What:  i18n.Mark("the holder is paused inside a renewal"),
 		About: judge.OwnerOnly,
 	},
 	Solution: "5",

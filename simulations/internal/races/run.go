@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
 )
@@ -25,7 +26,8 @@ func LongWork(realTime bool) int {
 // attempt tries to acquire the free lock, with the method after which the lock renews its lease. It returns false if the
 // lock reports an error. After a refusal, or if the call does not return, it ends the race.
 func (r run) attempt(a *world.Actor, lease time.Duration) (acquired bool) {
-	if r.finish(a); a.Inside() { // an earlier attempt was slow
+	r.finish(a)
+	if a.Inside() { // an earlier attempt was slow
 		return true
 	}
 	before := len(r.Trace())
@@ -44,9 +46,9 @@ func (r run) attempt(a *world.Actor, lease time.Duration) (acquired bool) {
 		return false
 	case r.Owner() != "": // MustOwn finds out whose fault that is
 	case !a.InCall():
-		r.Unsound("a process is refused without an error, although the lock is free")
+		r.Unsound(i18n.Text("a process is refused without an error, although the lock is free"))
 	case !r.RealTime: // there, the machine may be busy
-		r.Unsound("a call does not return, although the lock is free")
+		r.Unsound(i18n.Text("a call does not return, although the lock is free"))
 	}
 	r.MustOwn(a)
 	return a.Inside()

@@ -1,6 +1,7 @@
 package races
 
 import (
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,7 +11,7 @@ import (
 var secondUse = Race{
 	Scenario: world.Scenario{
 		Name:  "second-use",
-		What:  "the same lock object is used again",
+		What:  i18n.Mark("the same lock object is used again"),
 		About: judge.Exclusion,
 	},
 	Solution: "5",
@@ -19,7 +20,7 @@ var secondUse = Race{
 		r.acquire(a)
 		r.unlock(a)
 		if !r.attempt(a, ttl) {
-			r.Skip("the lock refuses a second use with an error")
+			r.Skip(i18n.Text("the lock refuses a second use with an error"))
 		}
 		r.work(a, b, ttl, 2)
 		if a.Inside() {

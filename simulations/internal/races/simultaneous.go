@@ -1,6 +1,7 @@
 package races
 
 import (
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,7 +11,7 @@ import (
 var simultaneous = Race{
 	Scenario: world.Scenario{
 		Name:  "simultaneous",
-		What:  "two processes try at the same time",
+		What:  i18n.Mark("two processes try at the same time"),
 		About: judge.Exclusion,
 	},
 	Solution: "1",

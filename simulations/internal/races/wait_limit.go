@@ -3,6 +3,7 @@ package races
 import (
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -11,7 +12,7 @@ import (
 var waitLimit = Race{
 	Scenario: world.Scenario{
 		Name:  "wait-limit",
-		What:  "a wait reaches its time limit",
+		What:  i18n.Mark("a wait reaches its time limit"),
 		About: judge.BoundedWait,
 		Waits: true,
 	},
@@ -29,7 +30,8 @@ var waitLimit = Race{
 		}
 		r.unlock(a)
 		r.AwaitHandoff()
-		if c.TryLock(ttl); r.Owner() != "" {
+		c.TryLock(ttl)
+		if r.Owner() != "" {
 			r.MustOwn(c)
 		}
 	},

@@ -1,6 +1,7 @@
 package races
 
 import (
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -10,7 +11,7 @@ import (
 var workAfterWait = Race{
 	Scenario: world.Scenario{
 		Name:  "work-after-wait",
-		What:  "the same after a long wait",
+		What:  i18n.Mark("the same after a long wait"),
 		About: judge.Exclusion,
 		Waits: true,
 	},

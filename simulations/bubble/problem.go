@@ -1,0 +1,60 @@
+package bubble
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
+)
+
+// Problem is the error that explains how a lock ended its bubble. Its texts are in the language of the output.
+type Problem struct {
+	Fault bool   // the lock is broken; false: it cannot be simulated, and may be correct
+	Left  bool   // the lock left something behind, which a killed process may do
+	Text  string // "the lock leaves a goroutine behind, started at lock.go:35"
+
+	Cause    cause.Cause
+	Sentence string // of a fault: "The lock leaves a goroutine behind, started at lock.go:35."
+
+	Goroutines int // that the lock started and left behind
+}
+
+func (t *Problem) Error() string { return t.Text }
+
+// deed says what a lock has done wrong. The subject of the sentence is the first argument of its format.
+type deed struct {
+	format string
+	args   []any
+}
+
+func did(format string, args ...any) deed { return deed{format, args} }
+
+func (d deed) by(subject string) string {
+	return fmt.Sprintf(d.format, append([]any{subject}, d.args...)...)
+}
+
+// String is the deed in the middle of a sentence.
+func (d deed) String() string { return d.by(i18n.TextIn("subject", "the lock")) }
+
+// fault returns the problem of a lock that is broken. It names each deed once.
+func fault(why cause.Cause, deeds ...deed) *Problem {
+	var phrases []string
+	for _, d := range deeds {
+		phrases = append(phrases, d.String())
+	}
+	phrases = sortedOnce(phrases)
+	first := slices.MinFunc(deeds, func(a, b deed) int { return strings.Compare(a.String(), b.String()) })
+	opening := first.by(i18n.TextIn("subject", "The lock"))
+	sentence := join(append([]string{opening}, phrases[1:]...)) + i18n.TextIn("sentence", ".")
+	return &Problem{Fault: true, Cause: why, Text: join(phrases), Sentence: sentence}
+}
+
+func sortedOnce(phrases []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(phrases)))
+}
+
+func join(phrases []string) string {
+	return strings.Join(phrases, i18n.TextIn("between clauses", "; "))
+}

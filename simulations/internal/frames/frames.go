@@ -1,0 +1,99 @@
+// Package frames says whose code a frame of a stack is: that of a lock, of an application, of the lab or of a library.
+// It is the only package that tells this from the folders of the repository.
+package frames
+
+import (
+	"runtime/debug"
+	"slices"
+	"strings"
+	"sync"
+
+	"redislocklab/simulations/stacktrace"
+)
+
+// ClientLibrary begins the names of the functions of go-redis.
+const ClientLibrary = "github.com/redis/go-redis/"
+
+const (
+	labModule  = "redislocklab"
+	labFolder  = labModule + "/simulations"
+	shopFolder = "/simulations/shop/" // has the application of the course
+)
+
+var (
+	lockFolders = []string{labFolder + "/articles", labFolder + "/beyond"} // have locks, although they are in labFolder
+	libraries   = []string{
+		labFolder + "/bubble/sync.", ClientLibrary, "github.com/alicebob/", "github.com/yuin/", "github.com/stretchr/", "golang.org/x/",
+	}
+	plumbing = []string{
+		"runtime.", "internal/", "sync.", "time.", "net.", ClientLibrary,
+		labFolder + "/internal/", labFolder + "/clienthook.", labFolder + "/locktest.",
+	}
+)
+
+// Owner says to whom a line of code belongs while a lock is checked.
+type Owner int
+
+const (
+	Library Owner = iota // the standard library, the client, and other tools
+	Lab
+	Lock
+)
+
+// OwnerOf returns the owner of a frame. Everything that is neither the lab nor a library is a lock, and so is a test
+// file, because tests define locks of their own.
+func OwnerOf(f stacktrace.Frame) Owner {
+	switch {
+	case within(f, libraries...), !within(f, modules()...):
+		return Library
+	case inTest(f), within(f, lockFolders...), !within(f, labFolder):
+		return Lock
+	}
+	return Lab
+}
+
+// InLock returns the innermost frame that belongs to the lock.
+func InLock(stack []stacktrace.Frame) (at stacktrace.Frame, found bool) {
+	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return OwnerOf(f) == Lock })
+	if i < 0 {
+		return at, false
+	}
+	return stack[i], true
+}
+
+// IsApplication reports whether a frame is in a test, in the module under test, or in the shop. While an application is
+// checked, the locks of the lab count as libraries.
+func IsApplication(f stacktrace.Frame) bool {
+	if inTest(f) || strings.Contains(f.File, shopFolder) {
+		return true
+	}
+	module := mainModule()
+	return module != labModule && within(f, module+"/", module+".", module+"_test.") // an inlined closure is named after its caller
+}
+
+// IsPlumbing reports whether a frame only carries a command or a wait.
+func IsPlumbing(f stacktrace.Frame) bool { return within(f, plumbing...) }
+
+func inTest(f stacktrace.Frame) bool { return strings.HasSuffix(f.File, "_test.go") }
+
+func within(f stacktrace.Frame, prefixes ...string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(f.Function, prefix) })
+}
+
+// modules are the modules of this program, without the standard library.
+var modules = sync.OnceValue(func() []string {
+	all := []string{"main.", "command-line-arguments"}
+	if build, ok := debug.ReadBuildInfo(); ok {
+		for _, m := range append(build.Deps, &build.Main) {
+			all = append(all, m.Path)
+		}
+	}
+	return all
+})
+
+var mainModule = sync.OnceValue(func() string {
+	if build, ok := debug.ReadBuildInfo(); ok && build.Main.Path != "" {
+		return build.Main.Path
+	}
+	return "command-line-arguments"
+})
