@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -13,9 +14,9 @@ import (
 // lock again. One SET with NX and a TTL prevents that.
 var crashBeforeExpire = course.Race{
 	Name:    "crash-before-expire",
-	What:    "the process crashes between two commands of TryLock, or after the last",
+	What:    i18n.Mark("the process crashes between two commands of TryLock, or after the last"),
 	About:   judge.NoOrphan,
-	Summary: "a crash while acquiring the lock",
+	Summary: i18n.Mark("a crash while acquiring the lock"),
 	Cost:    course.Blocked,
 	Breaks:  "setnx-expire",
 	Story: func(w *world.World) {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -12,10 +13,10 @@ import (
 // ends before that. New connections work, so the lock can still renew the lease, and release the lock.
 var deadConnection = course.Race{
 	Name:    "dead-connection",
-	What:    "Redis never replies on one connection of the holder",
+	What:    i18n.Mark("Redis never replies on one connection of the holder"),
 	About:   judge.Honest,
 	Renews:  true,
-	Summary: "one connection never replies",
+	Summary: i18n.Mark("one connection never replies"),
 	Cost:    course.LostEarly,
 	Story: func(w *world.World) {
 		const shortTTL = ttl / 2

@@ -1,11 +1,11 @@
 package simulations
 
 import (
-	"fmt"
 	"path"
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/world"
 )
@@ -19,7 +19,7 @@ func FindScenario(name string, scenarios []world.Scenario) (world.Scenario, erro
 		}
 		known = append(known, s.Name)
 	}
-	return world.Scenario{}, fmt.Errorf("there is no race %q; RACE is one of:\n  %s", name, strings.Join(known, "\n  "))
+	return world.Scenario{}, i18n.Errorf("there is no race %q; RACE is one of:\n  %s", name, strings.Join(known, "\n  "))
 }
 
 // FindSubject returns the lock with that name. A stage can be given by its number ("2" or "stage2"), and the lock
@@ -33,6 +33,6 @@ func FindSubject(name string, subjects []locks.Subject) (locks.Subject, error) {
 		}
 		known = append(known, s.Name)
 	}
-	return locks.Subject{}, fmt.Errorf("there is no lock %q; STAGE is a number from 1 to 5, or one of:\n  %s",
+	return locks.Subject{}, i18n.Errorf("there is no lock %q; STAGE is a number from 1 to 5, or one of:\n  %s",
 		name, strings.Join(known, "\n  "))
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -13,9 +14,9 @@ import (
 // deletes the new holder's lock. Redis has to compare and delete in one step.
 var gcPause = course.Race{
 	Name:    "gc-pause",
-	What:    "the process is paused inside Unlock until its lease has ended",
+	What:    i18n.Mark("the process is paused inside Unlock until its lease has ended"),
 	About:   judge.OwnerOnly,
-	Summary: "a pause inside Unlock",
+	Summary: i18n.Mark("a pause inside Unlock"),
 	Cost:    course.TwoHolders,
 	Breaks:  "stage1 stage2 simple owner setnx-expire lua-acquire",
 	Story: func(w *world.World) {

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -16,10 +17,10 @@ import (
 // simulator schedules B first: these locks have no queue.
 var handoff = course.Race{
 	Name:    "handoff",
-	What:    "two processes wait, and each release hands the lock to one",
+	What:    i18n.Mark("two processes wait, and each release hands the lock to one"),
 	About:   judge.BoundedWait,
 	Waits:   true,
-	Summary: "a release while others wait",
+	Summary: i18n.Mark("a release while others wait"),
 	Cost:    course.LateWait,
 	Breaks:  "sleeping", // the first of the two short locks of lesson 4
 	Story: func(w *world.World) {

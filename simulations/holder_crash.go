@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -12,10 +13,10 @@ import (
 // nobody, so a waiter that only listens for a wake-up waits for ever.
 var holderCrash = course.Race{
 	Name:    "holder-crash",
-	What:    "the holder crashes while another process waits",
+	What:    i18n.Mark("the holder crashes while another process waits"),
 	About:   judge.BoundedWait,
 	Waits:   true,
-	Summary: "the holder crashes while another waits",
+	Summary: i18n.Mark("the holder crashes while another waits"),
 	Cost:    course.LateWait,
 	Story: func(w *world.World) {
 		a, b := w.A, w.B

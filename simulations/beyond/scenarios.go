@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/world"
 )
@@ -18,15 +19,15 @@ func Scenarios() []world.Scenario { return slices.Clone(scenarios) }
 // In these races, Breaks considers only fenced and quorum.
 var scenarios = course.Add([]course.Race{
 	{Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost, Breaks: "fenced",
-		What: "a failover loses the lock and the counter of its fencing tokens"},
+		What: i18n.Mark("a failover loses the lock and the counter of its fencing tokens")},
 	{Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
-		What: "a node crashes, and the lock continues with the others"},
+		What: i18n.Mark("a node crashes, and the lock continues with the others")},
 	{Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty, Breaks: "quorum",
-		What: "a node loses its keys, and restarts before the lease ends"},
+		What: i18n.Mark("a node loses its keys, and restarts before the lease ends")},
 	{Name: "restart-late", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
-		What: "the same, but the node stays down for longer than any TTL"},
+		What: i18n.Mark("the same, but the node stays down for longer than any TTL")},
 	{Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump, Breaks: "quorum",
-		What: "the clock of a node jumps, and a lease ends too early there"},
+		What: i18n.Mark("the clock of a node jumps, and a lease ends too early there")},
 }...)
 
 // The failover loses the lock and the counter of its tokens, so that the same token is issued twice.

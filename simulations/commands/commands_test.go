@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 func TestHelpFitsTheScreen(t *testing.T) {
@@ -25,6 +25,7 @@ func TestHelpFitsTheScreen(t *testing.T) {
 	}
 }
 
+// The test of the catalogue cannot see a text that lacks its mark.
 func TestHelpIsTranslated(t *testing.T) {
 	for _, c := range table {
 		texts := []string{c.Group, c.Busy}
@@ -32,7 +33,7 @@ func TestHelpIsTranslated(t *testing.T) {
 			texts = append(texts, example.Help, example.Note)
 		}
 		for _, text := range texts {
-			require.True(t, text == "" || translate.InChinese(text) != text, "%q is missing in chinese.go", text)
+			require.True(t, text == "" || i18n.Catalogue()[text] != "", "%q needs i18n.Mark", text)
 		}
 	}
 }

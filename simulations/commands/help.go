@@ -1,21 +1,20 @@
 package commands
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Usage returns the help of the lab's program in the language of the output.
 func Usage(program string) string {
-	examples := help(table, translate.Text, func(c Command, args []string) string { return c.programLine(program, args) })
-	text := translate.Text("usage: "+program+" COMMAND [ARGUMENT]...") + "\n\n" + strings.Join(examples, "\n") + "\n"
-	for _, paragraph := range []string{allArguments, exitStatus} {
-		text += "\n" + drawing.Fill(80, translate.Text(paragraph))
+	examples := help(table, i18n.Lookup, func(c Command, args []string) string { return c.programLine(program, args) })
+	text := i18n.Sprintf("usage: %s COMMAND [ARGUMENT]...", program) + "\n\n" + strings.Join(examples, "\n") + "\n"
+	for _, paragraph := range []string{i18n.Text(allArguments), i18n.Text(exitStatus)} {
+		text += "\n" + drawing.Fill(80, paragraph)
 	}
 	return strings.TrimSpace(text)
 }
@@ -29,13 +28,14 @@ const (
 )
 
 // moreGroups are for those who change or teach the lab. They have a help of their own, so that each fits one screen.
-var moreGroups = []string{"Tests", "Costs", "Workshop", "Documents"}
+var moreGroups = []string{tests, costs, workshop, documents}
 
 // MakeHelp returns the rules of "make help" and "make help-more" for the Makefile, in English and in Chinese. They only
 // print, to answer at once.
 func MakeHelp() string {
 	english := func(text string) string { return text }
-	return "ifeq ($(filter zh%,$(LAB_LANG)),)\n" + helpRules(english) + "else\n" + helpRules(translate.InChinese) + "endif\n"
+	chinese := func(text string) string { return i18n.Catalogue()[text] }
+	return "ifeq ($(filter zh%,$(LAB_LANG)),)\n" + helpRules(english) + "else\n" + helpRules(chinese) + "endif\n"
 }
 
 func helpRules(language func(string) string) string {
@@ -94,9 +94,10 @@ func MakeRules() string {
 		for _, arg := range c.Args {
 			value := "$*"
 			if names := arg.variables(); names != nil {
-				if value = "$$" + strings.Join(names, "$$"); arg == theirs {
-					value = "$(THEIRS)"
-				}
+				value = "$$" + strings.Join(names, "$$")
+			}
+			if arg == theirs {
+				value = "$(THEIRS)"
 			}
 			recipe += ` "` + value + `"`
 		}
@@ -126,19 +127,34 @@ func variableLists() string {
 
 // arguments names all arguments in their order.
 func (c Command) arguments() string {
+	switch {
+	case !slices.Contains(c.Args, inTarget):
+		return c.namedArguments()
+	case len(c.Args) == 1:
+		return i18n.Text("number")
+	}
+	return i18n.Sprintf("number, %s", c.namedArguments())
+}
+
+// namedArguments names the arguments that variables set.
+func (c Command) namedArguments() string {
 	var names []string
-	for i := range c.Args {
-		names = append(names, c.argument(i))
+	for i, arg := range c.Args {
+		if arg != inTarget {
+			names = append(names, c.argument(i))
+		}
 	}
 	return strings.Join(names, ", ")
 }
 
 func (c Command) argument(i int) string {
-	if c.Args[i] == theirs {
-		return "LOCK or PROGRAM or JAVA_LOCK with JAVA_CP"
+	switch c.Args[i] {
+	case inTarget:
+		return i18n.Text("number")
+	case run:
+		return i18n.Text("RACE or SCHEDULE")
+	case theirs:
+		return i18n.Text("LOCK or PROGRAM or JAVA_LOCK with JAVA_CP")
 	}
-	return cmp.Or(strings.Join(c.Args[i].variables(), " or "), number)
+	return string(c.Args[i])
 }
-
-// number names an argument that is part of the target.
-const number = "number"

@@ -1,15 +1,16 @@
 package commands
 
 import (
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 // ErrUnknown is the error of Parse for a word that is no command.
-var ErrUnknown = errors.New("there is no command")
+var ErrUnknown error = i18n.Error("there is no command")
 
 var numbered = regexp.MustCompile(`^([a-z]+)(\d+)$`)
 
@@ -19,7 +20,7 @@ var folder = regexp.MustCompile(`^((\.\.?|~)([/\\]|$)|/|[A-Za-z]:[/\\])`)
 // address matches the address of a server. It may contain a password, so no error may quote it.
 var address = regexp.MustCompile(`://|^[^/\\]*:[^/\\]*@`)
 
-var errAddress = errors.New("the address of a server needs its name, without spaces: REDIS_URL=redis://HOST:PORT")
+const errAddress = i18n.Error("the address of a server needs its name, without spaces: REDIS_URL=redis://HOST:PORT")
 
 // Parse returns the command that words name, and the values of its arguments. The words are those after the name of the
 // lab's program, or after make: "replay", "LOCK=../lock", "SCHEDULE=AAAtBA" is the same as "replay-lock", "../lock", "AAAtBA".
@@ -28,7 +29,7 @@ func Parse(words []string) (Command, []string, error) {
 	words = respell(words)
 	at := slices.IndexFunc(words, func(word string) bool { return variable(word) == "" })
 	if at < 0 {
-		return Command{}, nil, fmt.Errorf("%w: only variables are given", ErrUnknown)
+		return Command{}, nil, i18n.Errorf("%w: only variables are given", ErrUnknown)
 	}
 	name, given := words[at], slices.Concat(words[:at], words[at+1:])
 	if address.MatchString(name) {
@@ -41,7 +42,7 @@ func Parse(words []string) (Command, []string, error) {
 	}
 	c, found := Find(name)
 	if !found && slices.ContainsFunc(table, func(c Command) bool { return c.Target == name }) {
-		return c, nil, fmt.Errorf("%s needs make: run make %s in a clone of the repository", name, name)
+		return c, nil, i18n.Errorf("%s needs make: run make %s in a clone of the repository", name, name)
 	} else if !found {
 		return c, nil, fmt.Errorf("%w %q", ErrUnknown, name)
 	}
@@ -80,13 +81,13 @@ func (c Command) Arguments(given []string) ([]string, error) {
 		case i < 0 && name != "":
 			return nil, c.noArgument(name)
 		case name == "JAVA_CP": // joinJava has found no class
-			return nil, errors.New("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
+			return nil, i18n.Errorf("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
 		case address.MatchString(value) && !isProgram:
 			return nil, errAddress
 		case i < 0:
-			return nil, fmt.Errorf("%s has at most %d arguments: %s", c.Name, len(c.Args), c.arguments())
+			return nil, i18n.Errorf("%s has at most %d arguments: %s", c.Name, len(c.Args), c.arguments())
 		case isSet[i]:
-			return nil, fmt.Errorf("%s has two values for %s", c.Name, c.argument(i))
+			return nil, i18n.Errorf("%s has two values for %s", c.Name, c.argument(i))
 		}
 		values[i], isSet[i] = value, true
 	}
@@ -97,7 +98,7 @@ func (c Command) Arguments(given []string) ([]string, error) {
 				missing = append(missing, c.argument(i))
 			}
 		}
-		return nil, fmt.Errorf("%s needs more arguments: %s", c.Name, strings.Join(missing, ", "))
+		return nil, i18n.Errorf("%s needs more arguments: %s", c.Name, strings.Join(missing, ", "))
 	}
 	return values, nil
 }
@@ -108,9 +109,9 @@ func (c Command) noArgument(name string) error {
 	right := nearest(name, append(variablesOf(c, forLock), settings...))
 	switch {
 	case right != "" && right != name && !slices.Contains(variablesOf(table...), name):
-		return fmt.Errorf("there is no variable %s; the nearest name is %s", name, right)
+		return i18n.Errorf("there is no variable %s; the nearest name is %s", name, right)
 	case len(c.Args) == 0:
-		return fmt.Errorf("%s has no argument %s", c.Name, name)
+		return i18n.Errorf("%s has no argument %s", c.Name, name)
 	}
-	return fmt.Errorf("%s has no argument %s; its arguments: %s", c.Name, name, c.arguments())
+	return i18n.Errorf("%s has no argument %s; its arguments: %s", c.Name, name, c.arguments())
 }

@@ -34,7 +34,8 @@ func CutProgram(argument string) (command string, found bool) {
 
 // CutJava returns the parts of an argument of Java. found is false for another one.
 func CutJava(argument string) (class, path string, found bool) {
-	if argument, found = strings.CutPrefix(argument, javaClass); found {
+	argument, found = strings.CutPrefix(argument, javaClass)
+	if found {
 		class, path, _ = strings.Cut(argument, classPath)
 	}
 	return class, path, found

@@ -3,14 +3,13 @@ package commands
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Reference returns a Markdown table of all targets of make, with the variables that each of them reads.
 func Reference() string {
-	text, group := "| command | what it does | variables |\n|---|---|---|\n", ""
+	text, group := i18n.Text("| command | what it does | variables |")+"\n|---|---|---|\n", ""
 	for _, c := range table {
 		for i, example := range c.Examples {
 			line, variables := c.makeLine(example.Args), ""
@@ -19,12 +18,12 @@ func Reference() string {
 			}
 			if c.Group != group {
 				group = c.Group
-				text += fmt.Sprintf("| **%s** |  |  |\n", translate.Text(group))
+				text += fmt.Sprintf("| **%s** |  |  |\n", i18n.Lookup(group))
 			}
 			if i == 0 {
-				variables = strings.TrimPrefix(strings.TrimPrefix(c.arguments(), number), ", ")
+				variables = c.namedArguments()
 			}
-			text += fmt.Sprintf("| `%s` | %s | %s |\n", line, cmp.Or(example.Help, example.Note), variables)
+			text += fmt.Sprintf("| `%s` | %s | %s |\n", line, i18n.Lookup(cmp.Or(example.Help, example.Note)), variables)
 		}
 	}
 	return text
@@ -32,11 +31,11 @@ func Reference() string {
 
 // WithoutMake returns a Markdown table of what to type for the targets that do not run the lab's program.
 func WithoutMake() string {
-	text := "| with make | without make |\n|---|---|\n"
+	text := i18n.Text("| with make | without make |") + "\n|---|---|\n"
 	for _, c := range table {
 		for _, example := range c.Examples {
 			if example.WithoutMake != "" {
-				text += fmt.Sprintf("| `%s` | %s |\n", c.makeLine(example.Args), example.WithoutMake)
+				text += fmt.Sprintf("| `%s` | %s |\n", c.makeLine(example.Args), i18n.Lookup(example.WithoutMake))
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 )
 
@@ -31,18 +32,18 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 		return "", err
 	}
 	setnx, lua := g.articleLock("setnx-expire"), g.articleLock("lua-acquire")
-	symbol := func(lock locks.Subject, races []string) string { return symbols[g.worstVerdict(lock, races)] }
+	cell := func(lock locks.Subject, races []string) string { return symbols[g.worstVerdict(lock, races)] }
 	measured := func(name string, races ...string) []string {
 		ofRedisson := redisson[races[0]]
 		if slices.ContainsFunc(races, func(race string) bool { return redisson[race] == broken }) {
 			ofRedisson = broken
 		}
-		return []string{g.word(name), symbol(setnx, races), ofRedisson, symbol(lua, races)}
+		return []string{name, cell(setnx, races), ofRedisson, cell(lua, races)}
 	}
 
-	release := measured("Release guarantee: `misdelete`, `gc-pause` (stages 2 and 3)", safeRelease.races...)
-	uniqueToken := symbol(g.articleLock("try"), safeRelease.races) // the same script; the tests of articles run lua-acquire itself
-	release[3] = fmt.Sprintf(g.word("%s with a unique token; %s with the constant one of its demo"), uniqueToken, release[3])
+	release := measured(i18n.Text("Release guarantee: `misdelete`, `gc-pause` (stages 2 and 3)"), safeRelease.races...)
+	uniqueToken := cell(g.articleLock("try"), safeRelease.races) // the same script; the tests of articles run lua-acquire itself
+	release[3] = i18n.Sprintf("%s with a unique token; %s with the constant one of its demo", uniqueToken, release[3])
 
 	if release[1] != broken {
 		return "", errors.New("the runs no longer contradict article 2: correct the README")
@@ -50,18 +51,18 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 	release[1] += disagrees
 
 	return markdownTable([][]string{
-		g.words([]string{"", "SETNX with EXPIRE", "Redisson", "Lua"}),
-		g.words([]string{"Complexity (not measured)", "simple", "simple, with the library", "higher: you write scripts"}),
-		measured("Atomicity: `crash-before-expire` (stage 1)", atomicAcquisition.races...),
-		measured("Renewal: `overrun` (stage 5)", renewal.races...),
+		{"", i18n.Text("SETNX with EXPIRE"), "Redisson", "Lua"},
+		{i18n.Text("Complexity (not measured)"), i18n.Text("simple"), i18n.Text("simple, with the library"), i18n.Text("higher: you write scripts")},
+		measured(i18n.Text("Atomicity: `crash-before-expire` (stage 1)"), atomicAcquisition.races...),
+		measured(i18n.Text("Renewal: `overrun` (stage 5)"), renewal.races...),
 		release,
-		{g.word("Performance: commands to acquire and release"), fmt.Sprint(g.roundTrips(setnx)), redissonCommands, fmt.Sprint(g.roundTrips(lua))},
-		g.words([]string{"Dependencies (not measured)", "a Redis client", "Redisson, in Java", "a Redis client"}),
+		{i18n.Text("Performance: commands to acquire and release"), fmt.Sprint(g.roundTrips(setnx)), redissonCommands, fmt.Sprint(g.roundTrips(lua))},
+		{i18n.Text("Dependencies (not measured)"), i18n.Text("a Redis client"), i18n.Text("Redisson, in Java"), i18n.Text("a Redis client")},
 		{
-			g.word("Suitable for (our conclusion)"), g.word("lessons only") + disagrees,
-			g.word("long work, with waiting (stage 5)"), g.word("short work, without waiting (stage 3)"),
+			i18n.Text("Suitable for (our conclusion)"), i18n.Text("lessons only") + disagrees,
+			i18n.Text("long work, with waiting (stage 5)"), i18n.Text("short work, without waiting (stage 3)"),
 		},
-		measured("Error handling: `lost-reply` (stage 4)", "lost-reply"),
+		measured(i18n.Text("Error handling: `lost-reply` (stage 4)"), "lost-reply"),
 	}), nil
 }
 

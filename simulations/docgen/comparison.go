@@ -2,9 +2,11 @@ package docgen
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
@@ -19,58 +21,59 @@ type feature struct {
 }
 
 var (
-	atomicAcquisition = feature{"Atomic acquisition", []string{"crash-before-expire"}}
-	safeRelease       = feature{"Safe release", []string{"misdelete", "gc-pause"}}
-	waiting           = feature{"Waiting", []string{"handoff", "wait-budget", "holder-crash"}}
-	renewal           = feature{"Renewal", []string{"overrun"}}
+	atomicAcquisition = feature{i18n.Mark("Atomic acquisition"), []string{"crash-before-expire"}}
+	safeRelease       = feature{i18n.Mark("Safe release"), []string{"misdelete", "gc-pause"}}
+	waiting           = feature{i18n.Mark("Waiting"), []string{"handoff", "wait-budget", "holder-crash"}}
+	renewal           = feature{i18n.Mark("Renewal"), []string{"overrun"}}
 
 	features = []feature{atomicAcquisition, safeRelease, waiting, renewal}
 )
 
-// descriptions are the rows of that table which no run fills. Each has a cell for each stage.
-var descriptions = struct{ adds, suitableFor, needs, callerHandles []string }{
-	adds: []string{
-		"Adds", "one SET with NX and a TTL", "an owner token", "a Lua script for the release",
-		"waiting, with a time limit", "a watchdog that renews the lease",
-	},
-	suitableFor: []string{
-		"Suitable for", "lessons only", "lessons only", "short work, without waiting", "short work, with waiting", "long work",
-	},
-	needs: []string{
-		"Needs from Redis", "2.6.12", "7.0", "7.0, scripts",
-		"6.0.6, scripts, one connection per waiter", "the same, and one command per third of the TTL",
-	},
-	callerHandles: []string{
-		"The caller must", "retry, and finish within the lease", "the same", "the same",
-		"finish within the lease", "stop when `Context()` ends, and always unlock",
-	},
+// purposes and demands return the rows of that table which no run fills. Each has a cell for each stage.
+func purposes() [][]string {
+	return [][]string{{
+		i18n.Text("Adds"), i18n.Text("one SET with NX and a TTL"), i18n.Text("an owner token"), i18n.Text("a Lua script for the release"),
+		i18n.Text("waiting, with a time limit"), i18n.Text("a watchdog that renews the lease"),
+	}, {
+		i18n.Text("Suitable for"), i18n.Text("lessons only"), i18n.Text("lessons only"), i18n.Text("short work, without waiting"),
+		i18n.Text("short work, with waiting"), i18n.Text("long work"),
+	}}
+}
+
+func demands() [][]string {
+	return [][]string{{
+		i18n.Text("Needs from Redis"), "2.6.12", "7.0", i18n.Text("7.0, scripts"),
+		i18n.Text("6.0.6, scripts, one connection per waiter"), i18n.Text("the same, and one command per third of the TTL"),
+	}, {
+		i18n.Text("The caller must"), i18n.Text("retry, and finish within the lease"), i18n.Text("the same"), i18n.Text("the same"),
+		i18n.Text("finish within the lease"), i18n.Text("stop when `Context()` ends, and always unlock"),
+	}}
 }
 
 // stageComparison compares the stages.
 func (g *Generator) stageComparison([]string) (string, error) {
 	readme := "README.md"
-	if g.translated {
+	if i18n.Chinese() {
 		readme = inChinese(readme)
 	}
-	head, roundTrips := []string{""}, []string{g.word("Round trips to acquire and release")}
+	head, roundTrips := []string{""}, []string{i18n.Text("Round trips to acquire and release")}
 	for i, stage := range simulations.Stages() {
-		head = append(head, fmt.Sprintf("[%s %d](%s/%s)", g.word("stage"), i+1, stage.Name, readme))
+		head = append(head, fmt.Sprintf("[%s %d](%s/%s)", i18n.Text("stage"), i+1, stage.Name, readme))
 		roundTrips = append(roundTrips, fmt.Sprint(g.roundTrips(stage)))
 	}
-	rows := [][]string{head, g.words(descriptions.adds), g.words(descriptions.suitableFor)}
+	rows := append([][]string{head}, purposes()...)
 	for _, f := range features {
-		row := []string{f.name}
+		row := []string{i18n.Lookup(f.name)}
 		for _, stage := range simulations.Stages() {
-			has := "no"
+			has := i18n.TextIn("has a feature", "no")
 			if g.worstVerdict(stage, f.races) == verdict.Holds {
-				has = "yes"
+				has = i18n.TextIn("has a feature", "yes")
 			}
 			row = append(row, has)
 		}
-		rows = append(rows, g.words(row))
+		rows = append(rows, row)
 	}
-	rows = append(rows, roundTrips, g.words(descriptions.needs), g.words(descriptions.callerHandles))
-	return markdownTable(rows), nil
+	return markdownTable(slices.Concat(rows, [][]string{roundTrips}, demands())), nil
 }
 
 // worstVerdict returns Holds, or the verdict of the first race in which the lock does not hold. A race that is not judged

@@ -27,9 +27,8 @@ type Generator struct {
 	// Blocks are kinds of blocks in addition to those of this package, by name.
 	Blocks map[string]Block
 
-	folder     string            // of the current document
-	translated bool              // whether it is in Chinese
-	pictures   map[string]string // the files of the pictures that the documents show; nil: text only
+	folder   string            // of the current document
+	pictures map[string]string // the files of the pictures that the documents show; nil: text only
 }
 
 // Documents returns the names of all files that can have blocks.

@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 )
 
 // A block stands between two comments. The first one names its kind and its arguments:
@@ -52,11 +52,11 @@ func readText(path string) (string, error) {
 
 // withNewBlocks writes the blocks in the text of a document.
 func (g *Generator) withNewBlocks(path, before string) (after string, err error) {
-	g.folder, g.translated = filepath.Dir(path), strings.HasSuffix(path, chinese)
-	defer translate.Use(translate.Language()) // whatever the language of the terminal is
-	translate.Use("en")
-	if g.translated {
-		translate.Use("zh")
+	g.folder = filepath.Dir(path)
+	defer i18n.Use(i18n.Language()) // whatever the language of the terminal is
+	i18n.Use("en")
+	if strings.HasSuffix(path, chinese) {
+		i18n.Use("zh")
 	}
 	format := formatOf(path)
 	after = format.block.ReplaceAllStringFunc(before, func(old string) string {

@@ -8,12 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/picture"
 	"redislocklab/simulations/report"
 )
-
-// asText is the title of the folded text below a picture.
-const asText = "The same as text"
 
 // Picture returns Markdown that shows a run as a picture with its text folded below; for a terminal, the
 // text only.
@@ -22,7 +20,7 @@ func (g *Generator) Picture(run report.Run, text string) (string, error) {
 		return text, nil
 	}
 	image, err := g.image(run, "")
-	return image + "\n<details><summary>" + g.word(asText) + "</summary>\n\n" + text + "\n</details>\n", err
+	return image + "\n<details><summary>" + i18n.Text("The same as text") + "</summary>\n\n" + text + "\n</details>\n", err
 }
 
 // sideBySide shows a race on several locks. The pictures stand next to each other if the page is wide enough.
@@ -45,7 +43,7 @@ func (g *Generator) sideBySide(args []string) (text string, err error) {
 // dark pages. A Chinese document has pictures of its own. attributes are added to the img element.
 func (g *Generator) image(run report.Run, attributes string) (string, error) {
 	name := strings.ReplaceAll(cmp.Or(run.Race, run.Schedule)+"-"+run.Lock, "/", "-")
-	if g.translated {
+	if i18n.Chinese() {
 		name += "-zh"
 	}
 	run.Trace = run.Shown()

@@ -7,10 +7,10 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/report"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -30,7 +30,8 @@ func (g *Generator) timeline(args []string) (string, error) {
 }
 
 func runAsText(run report.Run) string {
-	heading := fmt.Sprintf("%s%*s", run.Name(), markdown.Width-4-drawing.Width(run.Name()), run.Verdict)
+	column := markdown.Width - 4 - drawing.Width(string(run.Verdict)) // the same in both languages
+	heading := drawing.Pad(column, run.Name()) + run.Verdict.Word()
 	return markdown.Fence("text", fmt.Sprintf("%s\n\n%s", heading, run))
 }
 
@@ -50,7 +51,7 @@ func (g *Generator) brokenRaces(args []string) (string, error) {
 	for _, v := range []verdict.Verdict{verdict.Broken, verdict.NotOffered} {
 		if names := races[v]; names != nil {
 			list := strings.TrimSpace(drawing.Fill(markdown.Width-12, strings.Join(names, ", ")))
-			text += fmt.Sprintf("%-7s %s\n", v, strings.ReplaceAll(list, "\n", "\n        "))
+			text += drawing.Pad(8, v.Word()) + strings.ReplaceAll(list, "\n", "\n        ") + "\n"
 		}
 	}
 	return markdown.Fence("text", text+"\n"+commands.Make("race", args[1], commands.Stage(lock))+"\n"), nil
@@ -58,12 +59,8 @@ func (g *Generator) brokenRaces(args []string) (string, error) {
 
 // promises lists the promises that the races judge.
 func promises([]string) (text string, err error) {
-	format := "- `%s`: %s\n"
-	if translate.Chinese() {
-		format = "- `%s`：%s\n"
-	}
 	for _, invariant := range judge.Invariants() {
-		text += fmt.Sprintf(format, invariant, translate.Text(invariant.Meaning()))
+		text += i18n.Sprintf("- `%s`: %s\n", invariant, invariant.Meaning())
 	}
 	return text, nil
 }

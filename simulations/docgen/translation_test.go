@@ -7,7 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/verdict"
 )
 
 func TestASectionInOneLanguageOnly(t *testing.T) {
@@ -33,14 +34,13 @@ func TestASectionInOneLanguageOnly(t *testing.T) {
 
 // The language of a generated block is that of its document, and not that of the terminal.
 func TestBlocksHaveTheLanguageOfTheirDocument(t *testing.T) {
-	translate.Add(translate.Table{"the lease ends": "锁过期"})
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	for _, terminal := range []string{"en", "zh"} {
-		translate.Use(terminal)
+		i18n.Use(terminal)
 		g := &Generator{T: t, Root: t.TempDir(), Blocks: map[string]Block{
-			"mark": {Write: func([]string) (string, error) { return translate.Text("the lease ends") + "\nthe lease ends\n", nil }},
+			"mark": {Write: func([]string) (string, error) { return verdict.Holds.Word() + "\n", nil }},
 		}}
-		for name, want := range map[string]string{"README.md": "the lease ends\nthe lease ends\n", "README.zh-CN.md": "锁过期\n锁过期\n"} {
+		for name, want := range map[string]string{"README.md": "holds\n", "README.zh-CN.md": "通过\n"} {
 			require.NoError(t, os.WriteFile(filepath.Join(g.Root, "README.md"), []byte("<!-- begin mark -->\n<!-- end -->\n"), 0o600))
 			require.NoError(t, os.WriteFile(filepath.Join(g.Root, "README.zh-CN.md"), []byte("<!-- begin mark -->\n<!-- end -->\n"), 0o600))
 			require.NoError(t, g.Update())
@@ -48,6 +48,6 @@ func TestBlocksHaveTheLanguageOfTheirDocument(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, "<!-- begin mark -->\n"+want+"<!-- end -->\n", string(text), name)
 		}
-		require.Equal(t, terminal, translate.Language())
+		require.Equal(t, terminal, i18n.Language())
 	}
 }

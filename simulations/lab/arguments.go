@@ -3,7 +3,6 @@ package lab
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/userlock"
@@ -49,7 +49,7 @@ func nameArguments(c commands.Command, values []string) (a arguments) {
 // parseExploration reads a lock of the lab and the bounds of an exploration. Missing bounds have their defaults.
 func parseExploration(args arguments) (locks.Subject, explorer.Bounds, error) {
 	if args.stage == "" {
-		return locks.Subject{}, explorer.Bounds{}, errors.New("STAGE is missing: STAGE=2 is stage 2")
+		return locks.Subject{}, explorer.Bounds{}, i18n.Errorf("STAGE is missing: STAGE=2 is stage 2")
 	}
 	subject, err := simulations.FindSubject(args.stage, subjects())
 	bounds, noBounds := parseBounds(args.actors, args.expiries, args.faults)
@@ -71,7 +71,7 @@ func parseBounds(actors, expiries, faults string) (explorer.Bounds, error) {
 func parseNumber(variable, value string, byDefault, least, most int) (int, error) {
 	n, err := strconv.Atoi(cmp.Or(value, strconv.Itoa(byDefault)))
 	if err != nil || n < least || n > most {
-		return 0, fmt.Errorf("%s=%s: it must be a number from %d to %d", variable, value, least, most)
+		return 0, i18n.Errorf("%s=%s: it must be a number from %d to %d", variable, value, least, most)
 	}
 	return n, nil
 }
@@ -80,7 +80,7 @@ func parseNumber(variable, value string, byDefault, least, most int) (int, error
 func parsePromises(text string) (promises []judge.Invariant, err error) {
 	for _, name := range strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' }) {
 		if !slices.Contains(judge.Invariants(), judge.Invariant(name)) {
-			return nil, fmt.Errorf("there is no promise %q; PROMISES can contain these:\n  %s", name, list(judge.Invariants()))
+			return nil, i18n.Errorf("there is no promise %q; PROMISES can contain these:\n  %s", name, list(judge.Invariants()))
 		}
 		promises = append(promises, judge.Invariant(name))
 	}
@@ -91,10 +91,10 @@ func parsePromises(text string) (promises []judge.Invariant, err error) {
 // number of its interleavings.
 func parseLock(args arguments) (lock userlock.Lock, err error) {
 	if args.lock == "" && os.Getenv("JAVA_CP") != "" {
-		return lock, errors.New("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
+		return lock, i18n.Errorf("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
 	}
 	if args.lock == "" {
-		return lock, errors.New("LOCK is missing: " + commands.MakeExample("judge"))
+		return lock, i18n.Errorf("LOCK is missing: %s", commands.MakeExample("judge"))
 	}
 	folder, err := expandHome(args.lock)
 	if err != nil {
@@ -126,10 +126,11 @@ func expandHome(lock string) (string, error) {
 	}
 	entries := strings.Split(classPath, string(filepath.ListSeparator))
 	for i, entry := range entries {
-		var err error
-		if entries[i], err = fromHome(entry); err != nil {
+		expanded, err := fromHome(entry)
+		if err != nil {
 			return "", err
 		}
+		entries[i] = expanded
 	}
 	return commands.Java(class, strings.Join(entries, string(filepath.ListSeparator))), nil
 }
@@ -141,7 +142,7 @@ func fromHome(path string) (string, error) {
 	}
 	home, err := os.UserHomeDir()
 	if err != nil {
-		return "", errors.New("the home folder is unknown: type the path without ~")
+		return "", i18n.Errorf("the home folder is unknown: type the path without ~")
 	}
 	return home + path[1:], nil
 }

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/docgen"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/report"
@@ -91,33 +92,34 @@ func (l *Lab) explorationSummary(args []string) (string, error) {
 	}
 	r := l.exploreOnce(subject, bounds)
 	if r.Verdict != verdict.Holds {
-		run := fmt.Sprintf("%s: %s.\n\n%s", subject.Name, bounds, describeExploration(r, subject, bounds))
-		return "", unexpectedRun{run: run, want: string(verdict.Holds), folders: sourceFolders(subject.Name)}
+		run := explorationHeading(subject, bounds) + describeExploration(r, subject, bounds)
+		return "", unexpectedRun{run: run, want: verdict.Holds.Word(), folders: sourceFolders(subject.Name)}
 	}
-	text := fmt.Sprintf("%s:\n%s   %s\n        %s schedules through %s states; none breaks a promise\n\n%s\n",
-		bounds, r.Verdict, checkedPromises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),
+	text := i18n.Sprintf("%s:\n%s%s\n        %s schedules through %s states; none breaks a promise\n\n%s\n",
+		bounds, verdictColumn(r.Verdict), checkedPromises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),
 		commands.Make("explore", commands.Stage(subject.Name), fmt.Sprint(bounds.Actors), fmt.Sprint(max(bounds.Expiries, 0))))
 	return markdown.Fence("text", text), nil
 }
 
 // explorationTable has the verdict of an exploration for each stage.
 func (l *Lab) explorationTable([]string) (string, error) {
-	text := "| stage | promises | every interleaving | schedules, or the one that breaks | states |\n|---|---|---|---|---|\n"
+	text := i18n.Text("| stage | promises | every interleaving | schedules, or the one that breaks | states |") + "\n|---|---|---|---|---|\n"
 	for _, stage := range simulations.Stages() {
 		r := l.exploreOnce(stage, explorer.Bounds{})
 		schedules, states := drawing.Thousands(r.Schedules), drawing.Thousands(r.States)
 		if r.Verdict == verdict.Broken {
 			schedules, states = "`"+r.Schedule+"`", ""
 		}
-		text += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", commands.Stage(stage.Name), checkedPromises(stage), r.Verdict, schedules, states)
+		text += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", commands.Stage(stage.Name), checkedPromises(stage), r.Verdict.Word(), schedules, states)
 	}
 	return text, nil
 }
 
 // exploreOnce explores a lock of the lab. Several documents show the same exploration, each in two languages.
+// Only a result that holds is used again, because any other has sentences in one language.
 func (l *Lab) exploreOnce(subject locks.Subject, bounds explorer.Bounds) verdict.Report {
 	key := fmt.Sprintf("%s %#v", subject.Name, bounds)
-	if _, known := l.explored[key]; !known {
+	if l.explored[key].Verdict != verdict.Holds {
 		l.explored[key] = explorer.Explore(l.T, subject, bounds)
 	}
 	return l.explored[key]

@@ -80,7 +80,7 @@ func stepList(j userlock.Judged) (text string) {
 		case f.Schedules > 0 && f.Verdict == verdict.Holds:
 			size = fmt.Sprintf("\n        %s schedules; each keeps these promises:\n        %s", drawing.Thousands(f.Schedules), list(f.Checked))
 			if f.Bounds != nil && f.Bounds.OnlyCrashes && slices.Contains(f.Checked, judge.NoOrphan) {
-				size += "\n        " + noOrphanMeans
+				size += "\n        " + noOrphanMeans()
 			}
 		}
 		text += fmt.Sprintf("%-7s %s%s\n", result, f.Step, size)

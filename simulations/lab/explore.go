@@ -15,12 +15,10 @@ import (
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
-// explore tries every interleaving within bounds, or random ones for some time: args are the lock, the
-// number of processes, expiries and faults, and the time.
+// explore tries every interleaving within bounds, or random ones for some time.
 func (l *Lab) explore(args arguments) error {
 	subject, bounds, err := parseExploration(args)
 	if err != nil {
@@ -29,17 +27,21 @@ func (l *Lab) explore(args arguments) error {
 	if args.sample != "" {
 		return l.sample(subject, bounds, args.sample)
 	}
-	fmt.Fprintf(l.Out, "%s: %s.\n\n%s", subject.Name, bounds, warnOfDuration(subject, bounds))
+	fmt.Fprint(l.Out, explorationHeading(subject, bounds)+warnOfDuration(subject, bounds))
 	result := explorer.ExploreWhile(l.T, subject, bounds, l.untilInterrupted(time.Now()))
 	l.showProgress("")
 	return l.printExploration(result, subject, bounds)
+}
+
+func explorationHeading(subject locks.Subject, bounds explorer.Bounds) string {
+	return i18n.Sprintf("%s: %s.", subject.Name, bounds) + "\n\n"
 }
 
 // printExploration prints a result. The error has the exit status.
 func (l *Lab) printExploration(result verdict.Report, subject locks.Subject, bounds explorer.Bounds) error {
 	text := runBlock(describeExploration(result, subject, bounds))
 	if result.Verdict == verdict.Broken {
-		text += breaksWithError
+		text += breaksWithError()
 	}
 	if err := l.print(text); err != nil {
 		return err
@@ -53,58 +55,65 @@ func (l *Lab) printExploration(result verdict.Report, subject locks.Subject, bou
 	return nil
 }
 
+const (
+	takesMinutes = "This lock sends %d commands at once. Two processes have billions of interleavings: this takes minutes. " +
+		"Without an expiry, it takes seconds:"
+	doesNotEnd = "This lock sends %d commands at once. There are too many interleavings to try all. Ctrl-C ends this. " +
+		"An exploration that takes seconds:"
+)
+
 // warnOfDuration says that an exploration takes long or does not end, and names one that is short.
 func warnOfDuration(subject locks.Subject, bounds explorer.Bounds) string {
 	if subject.Nodes < 2 || bounds.Actors < 2 {
 		return ""
 	}
 	name := subject.Name
-	warn := func(text string) string {
-		return markdown.Wrap(translate.Text(fmt.Sprintf("This lock sends %d commands at once. %s", subject.Nodes, text)))
-	}
 	short := commands.Make("explore", name, "", "0")
 	switch {
 	case subject.Counts && bounds.Actors == 2 && bounds.Faults == 0 && bounds.Expiries < 1:
 		return ""
 	case subject.Counts && bounds.Actors == 2 && bounds.Faults == 0 && bounds.Expiries == 1:
-		return warn("Two processes have billions of interleavings: this takes minutes. Without an expiry, it takes seconds:") + short + "\n\n"
+		return markdown.Wrap(i18n.Sprintf(takesMinutes, subject.Nodes)) + short + "\n\n"
 	case !subject.Counts:
 		short = commands.Make("explore", name, "1", "0")
 	}
-	return warn("There are too many interleavings to try all. Ctrl-C ends this. An exploration that takes seconds:") + short +
-		"\nRandom schedules for a minute:\n" + commands.Make("explore", name, "", "", "", "60s") + "\n\n"
+	return markdown.Wrap(i18n.Sprintf(doesNotEnd, subject.Nodes)) + short + "\n" +
+		i18n.Text("Random schedules for a minute:") + "\n" + commands.Make("explore", name, "", "", "", "60s") + "\n\n"
 }
 
 // describeExploration returns the run that breaks the lock, or what was tried.
 func describeExploration(r verdict.Report, subject locks.Subject, bounds explorer.Bounds) string {
-	tried := fmt.Sprintf("%s schedules through %s states", drawing.Thousands(r.Schedules), drawing.Thousands(r.States))
+	schedules, states := drawing.Thousands(r.Schedules), drawing.Thousands(r.States)
 	switch {
 	case r.Verdict == verdict.NotJudged, r.Verdict == verdict.Broken && r.Schedule == "":
 		return r.String()
 	case r.Verdict == verdict.Broken:
-		return fmt.Sprintf("%s\nBROKEN  %s, by %s\n%s\n", r, r.Violation.Invariant, lastEvent(r.Trace),
-			commands.Fold(markdown.Width-4, "Again:  ", replayCommand(subject, bounds, r.Schedule, "")))
+		return fmt.Sprintf("%s\n%s%s\n%s\n", r, verdictColumn(r.Verdict), i18n.Sprintf("%s, by %s", r.Violation.Invariant, lastEvent(r.Trace)),
+			commands.Fold(markdown.Width-4, i18n.Text("Again:  "), replayCommand(subject, bounds, r.Schedule, "")))
 	case r.Verdict == verdict.Stopped:
-		return fmt.Sprintf("stopped after %s; no promise broke.\n", tried)
+		return i18n.Sprintf("stopped after %s schedules through %s states; no promise broke.", schedules, states) + "\n"
 	}
-	text := fmt.Sprintf("holds   %s\n        %s; none breaks a promise.\n", checkedPromises(subject), tried)
+	text := verdictColumn(r.Verdict) + checkedPromises(subject) + "\n        " +
+		i18n.Sprintf("%s schedules through %s states; none breaks a promise.", schedules, states) + "\n"
 	if judge.OnlyCrashes(subject, judge.Promises(subject)) {
-		text += "\n" + noOrphanMeans + "\n"
+		text += "\n" + noOrphanMeans() + "\n"
 	}
 	if others := otherPromises(subject); others != "" {
-		text += "\n" + drawing.Fill(markdown.Width-4, translate.Text("not promised by this lock: "+others))
+		text += "\n" + drawing.Fill(markdown.Width-4, i18n.Sprintf("not promised by this lock: %s", others))
 	}
 	if bounds.Faults == 0 {
-		text += "\nnot tried: a crash, a lost request, a lost reply, a pause, a delay (FAULTS=1)\n"
+		text += "\n" + i18n.Text("not tried: a crash, a lost request, a lost reply, a pause, a delay (FAULTS=1)") + "\n"
 	}
-	return text + "\n" + drawing.Fill(markdown.Width-2, translate.Text(limits))
+	return text + "\n" + drawing.Fill(markdown.Width-2, i18n.Text(limits))
 }
 
 // checkedPromises lists what an exploration checks by default: the promises of the lock.
 func checkedPromises(subject locks.Subject) string { return list(judge.Promises(subject)) }
 
 // noOrphanMeans says what was checked for a lock that cannot wait.
-const noOrphanMeans = "no-orphan means: " + judge.CrashHalf
+func noOrphanMeans() string {
+	return i18n.Sprintf("%s means: %s", judge.NoOrphan, judge.NoOrphan.MeaningIn(nil))
+}
 
 const limits = "This result is valid within these bounds only, and no failover of Redis was tried. " +
 	"simulations/docs/explorer.md explains steps, expiries and faults, and how long leases, waits and work take."

@@ -24,6 +24,11 @@ func otherPromises(subject locks.Subject) string {
 	return list(slices.DeleteFunc(judge.Invariants(), func(i judge.Invariant) bool { return slices.Contains(promises, i) }))
 }
 
+// describeRun returns a run under a heading. name is that of its race, or its schedule.
+func describeRun(name, lock, result, timeline string) string {
+	return i18n.Sprintf("%s on %s: %s", name, lock, result) + "\n\n" + timeline
+}
+
 // runBlock returns a run as a code block. It wraps the sentences, and leaves the rows of the timeline, which
 // begin with a space.
 func runBlock(run string) string {
@@ -50,7 +55,7 @@ func explain(err error) (text string) {
 
 // capitalize begins an English sentence with a capital letter. A Chinese one may begin with a name.
 func capitalize(sentence string) string {
-	if translate.Chinese() {
+	if i18n.Chinese() {
 		return sentence
 	}
 	return strings.ToUpper(sentence[:1]) + sentence[1:]
@@ -68,11 +73,11 @@ func list(invariants []judge.Invariant) string {
 func lastEvent(tr trace.Trace) string {
 	switch last := tr[len(tr)-1]; last.Kind {
 	case trace.LeaseEnded, trace.StillFree:
-		return "the end of the lease"
+		return i18n.Text("the end of the lease")
 	case trace.Entered:
-		return last.Actor + "'s entry into the critical section"
+		return i18n.Sprintf("%s's entry into the critical section", last.Actor)
 	default:
-		return last.Actor + "'s " + drawing.Action(last)
+		return i18n.Sprintf("%s's %s", last.Actor, drawing.Action(last))
 	}
 }
 

@@ -25,7 +25,8 @@ func (l *Lab) growth(arguments) error {
 				if !tooMany {
 					bounds := explorer.Bounds{Actors: actors, Faults: faults}
 					report := explorer.ExploreWhile(l.T, subject, bounds, func(soFar verdict.Report) bool { return soFar.States < maxStates })
-					if tooMany = report.Verdict != verdict.Holds; !tooMany {
+					tooMany = report.Verdict != verdict.Holds
+					if !tooMany {
 						cell = fmt.Sprintf("%s / %s", drawing.Thousands(report.Schedules), drawing.Thousands(report.States))
 					}
 				}

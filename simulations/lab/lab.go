@@ -7,7 +7,6 @@ package lab
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -27,7 +26,6 @@ import (
 	"redislocklab/simulations/report"
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/terminal"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -98,7 +96,7 @@ func (e exitStatus) Error() string { return fmt.Sprintf("exit status %d", int(e)
 // Run runs the command that args name.
 func (l *Lab) Run(args []string, colours markdown.Colours) error {
 	l.colours = colours
-	translate.Use(l.Language)
+	i18n.Use(l.Language)
 	defer func(out io.Writer) { l.Out = out }(l.Out) // prepareScreen replaces it
 	if len(args) == 0 || args[0] == "help" || args[0] == "help-more" {
 		l.prepareScreen(commands.Command{})
@@ -122,17 +120,19 @@ func (l *Lab) Run(args []string, colours markdown.Colours) error {
 }
 
 // findSource returns an error if the lab's source code is not here, or if the command would change the module cache.
-func (l *Lab) findSource(need commands.Source) (err error) {
+func (l *Lab) findSource(need commands.Source) error {
 	if need == commands.NoSource {
 		return nil
 	}
 	if l.Root == "" {
-		if l.Root, err = sourcecode.Find(l.Dir); err != nil {
+		root, err := sourcecode.Find(l.Dir)
+		if err != nil {
 			return err
 		}
+		l.Root = root
 	}
 	if need == commands.Clone && sourcecode.InModuleCache(l.Root) {
-		return errors.New(needsClone)
+		return i18n.Errorf(needsClone)
 	}
 	return nil
 }

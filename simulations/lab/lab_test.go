@@ -13,9 +13,9 @@ import (
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/sourcecode"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 )
 
@@ -67,7 +67,7 @@ func TestLessons(t *testing.T) {
 }
 
 func TestCommandsRefuseBadArguments(t *testing.T) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	for args, want := range map[string]string{
 		"lesson 1 all": "there is no SHOW=all", "explore ": "STAGE is missing", "replay 2 ": "SCHEDULE is missing", "replay 2 AA 2 safe": "no promise",
 		"explore 3 2 1 0 soon": "SAMPLE=soon", "explore STAGE=3 COLOUR=red": "no argument COLOUR", "explore 3 STAGE=2": "two values",

@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"errors"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -10,9 +9,9 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/translate"
 )
 
 // These lines separate the parts of a lesson: the race that breaks, the solution, and the optional part.
@@ -24,11 +23,9 @@ const (
 // whyALock is the page of stage 0.
 const whyALock = "why-a-lock.md"
 
-const (
-	solutionPrompt = "Enter quits, for the exercise; s and Enter shows the solution. "
-	showMore       = "SHOW=more shows its optional part"
-	noOptionalPart = "only lessons 1 to 5 have an optional part"
-)
+const solutionPrompt = "Enter quits, for the exercise; s and Enter shows the solution. "
+
+const errNoOptionalPart = i18n.Error("only lessons 1 to 5 have an optional part")
 
 const onServer = "The races below run on the server of REDIS_URL, in real time. Races without a waiting process are " +
 	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers and explorations are simulated. This can take a minute."
@@ -36,28 +33,28 @@ const onServer = "The races below run on the server of REDIS_URL, in real time. 
 // section begins a section of a lesson.
 var section = regexp.MustCompile(`(?m)^##+ `)
 
-// lesson prints the README of a stage with new runs of its races: args are the stage, and "change" for the
-// solution only or "more" for the optional part. Stage 0 has no lock: it shows why one is needed.
+// lesson prints the README of a stage with new runs of its races. SHOW is "change" for the solution only, or
+// "more" for the optional part. Stage 0 has no lock: it shows why one is needed.
 func (l *Lab) lesson(args arguments) error {
-	stage, show := args.number, args.show
-	if stage == "0" {
-		return l.printLesson("simulations/docs", whyALock, show)
+	if args.number == "0" {
+		return l.printLesson("simulations/docs", whyALock, args.show)
 	}
-	folder, err := l.stageFolder(stage)
+	folder, err := l.stageFolder(args.number)
 	if err != nil {
 		return err
 	}
-	if l.redis, err = realredis.FromEnvironment(); err != nil {
+	l.redis, err = realredis.FromEnvironment()
+	if err != nil {
 		return err
 	}
-	return l.printLesson(folder, "README.md", show)
+	return l.printLesson(folder, "README.md", args.show)
 }
 
 // printLesson prints the parts of a page that show selects. In a terminal, it waits for the reader before the solution,
 // and before a section that the rest of the screen has no room for.
 func (l *Lab) printLesson(folder, page, show string) error {
 	if !slices.Contains([]string{"", "change", "more"}, show) {
-		return fmt.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson\n%s", show, showMore)
+		return i18n.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson\nSHOW=more shows its optional part", show)
 	}
 	text, err := l.documents().Page(filepath.Join(folder, page), l.Language)
 	if err != nil {
@@ -70,10 +67,10 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	text, optional, hasOptional := strings.Cut(commands.ForCaller(text), more)
 	problem, solution, _ := strings.Cut(text, yourTurn)
 	if show == "more" && !hasOptional {
-		return errors.New(noOptionalPart)
+		return errNoOptionalPart
 	}
 	if l.redis != nil {
-		fmt.Fprint(l.Out, markdown.Wrap(translate.Text(onServer))+"\n")
+		fmt.Fprint(l.Out, markdown.Wrap(i18n.Text(onServer))+"\n")
 	}
 	switch show {
 	case "more":
@@ -89,7 +86,7 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	case page == whyALock: // it has no exercise
 		l.pager.Pause()
 	default: // the reader has pressed Enter for each screen, and may press it once too often
-		l.pager.Confirm(translate.Text(solutionPrompt), "s")
+		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
 	}
 	return l.printSections(solution)
 }
@@ -139,7 +136,7 @@ func (l *Lab) stageFolder(stage string) (string, error) {
 	stages := simulations.Stages()
 	s, err := simulations.FindSubject(stage, stages)
 	if err != nil {
-		err = fmt.Errorf("there is no stage %q: they are 1 to %d", stage, len(stages))
+		err = i18n.Errorf("there is no stage %q: they are 1 to %d", stage, len(stages))
 	}
 	return s.Name, err
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/terminal"
-	"redislocklab/simulations/translate"
 )
 
 // A reader who wants to solve the exercise first reads the lesson in two parts.
@@ -71,12 +71,12 @@ func TestLessonsInABrowser(t *testing.T) {
 
 // inBothLanguages runs a test with a lab for each language.
 func inBothLanguages(t *testing.T, test func(t *testing.T, lab testLab)) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	for _, language := range []string{"en", "zh"} {
 		t.Run(language, func(t *testing.T) {
 			lab := newLab(t)
 			lab.Language = language
-			translate.Use(language)
+			i18n.Use(language)
 			test(t, lab)
 		})
 	}
@@ -108,7 +108,7 @@ func TestLessonsHaveOneIdea(t *testing.T) {
 func TestLessonsWithoutAnOptionalPart(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		for _, args := range [][]string{{"lesson", "0", "more"}, {"shop", "SHOW=more"}} {
-			require.EqualError(t, lab.Run(args, false), noOptionalPart)
+			require.ErrorIs(t, lab.Run(args, false), errNoOptionalPart)
 			require.Empty(t, lab.out.String())
 		}
 	})
@@ -130,7 +130,7 @@ func TestEnterDoesNotRevealTheSolution(t *testing.T) {
 			screen := lab.readLesson(stage, enters)
 			_, after, found := strings.Cut(screen, "SHOW=change")
 			require.True(t, found)
-			require.Regexp(t, `^.*\n\n`+regexp.QuoteMeta(translate.Text(solutionPrompt))+`.*$`, after, "nothing follows the prompt")
+			require.Regexp(t, `^.*\n\n`+regexp.QuoteMeta(i18n.Text(solutionPrompt))+`.*$`, after, "nothing follows the prompt")
 
 			toTheQuestion := enters[:strings.Count(screen, prompt)]
 			require.Contains(t, lab.readLesson(stage, toTheQuestion+"S\r\n"+enters), "SHOW=more", "s shows the rest")

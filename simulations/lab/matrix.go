@@ -11,14 +11,14 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
 // matrix prints the verdict of every race, and of every interleaving, on every stage and the locks beyond, or on
-// one lock: args are its name. It fails if a verdict is not the expected one.
+// one lock. It fails if a verdict is not the expected one.
 func (l *Lab) matrix(args arguments) error {
 	m := &matrix{lab: l, columns: beyond.Columns()}
 	if args.stage != "" {
@@ -30,11 +30,11 @@ func (l *Lab) matrix(args arguments) error {
 	}
 	m.printRaces()
 	m.printExplorations()
-	fmt.Fprintln(l.Out, "One race as a timeline:", commands.MakeExample("race"))
+	fmt.Fprintln(l.Out, i18n.Sprintf("One race as a timeline: %s", commands.MakeExample("race")))
 	if m.changed == nil {
 		return nil
 	}
-	if err := l.print("\n" + fmt.Sprintf(marksUnexpected, "`"+m.again+"`") + "\n\n" + l.howToRestore(m.changed...)); err != nil {
+	if err := l.print("\n" + i18n.Sprintf(marksUnexpected, "`"+m.again+"`") + "\n\n" + l.howToRestore(m.changed...)); err != nil {
 		return err
 	}
 	return exitStatus(1)
@@ -58,12 +58,12 @@ func (m *matrix) printRaces() {
 		head = append(head, commands.Stage(subject.Name))
 		runners = append(runners, simulations.NewRunner(subject))
 	}
-	m.printRow("race on stage", head)
+	m.printRow(i18n.Text("race on stage"), head)
 	for _, race := range simulations.Scenarios() {
 		verdicts, marks := make([]string, len(m.columns)), make([]string, len(m.columns))
 		for i, subject := range m.columns {
 			report := runners[i].Play(m.lab.T, race)
-			verdicts[i] = string(report.Verdict)
+			verdicts[i] = report.Verdict.Word()
 			if !isExpected(report, simulations.Expected(race.Name, subject.Name), race.About) {
 				marks[i] = m.mark(subject, commands.Make("race", race.Name, commands.Stage(subject.Name)))
 			}
@@ -80,22 +80,22 @@ func (m *matrix) printExplorations() {
 	omitted, simplest := "", ""
 	for i, subject := range m.columns {
 		if subject.Nodes > 1 { // its interleavings take minutes
-			omitted = "A quorum takes minutes: " + commands.Make("explore", subject.Name) + "\n"
+			omitted = i18n.Sprintf("A quorum takes minutes: %s", commands.Make("explore", subject.Name)) + "\n"
 			continue
 		}
 		report := explorer.Explore(m.lab.T, subject, bounds)
-		verdicts[i], schedules[i] = string(report.Verdict), cmp.Or(report.Schedule, drawing.Thousands(report.Schedules))
+		verdicts[i], schedules[i] = report.Verdict.Word(), cmp.Or(report.Schedule, drawing.Thousands(report.Schedules))
 		if !isExpected(report, expectedOfExploration(subject), judge.OwnerOnly) {
 			marks[i] = m.mark(subject, commands.Make("explore", commands.Stage(subject.Name)))
 		}
 		if report.Verdict == verdict.Broken {
-			simplest = "The simplest violation: " + replayCommand(subject, bounds, report.Schedule, "") + "\n"
+			simplest = i18n.Sprintf("The simplest violation: %s", replayCommand(subject, bounds, report.Schedule, "")) + "\n"
 		}
 	}
-	m.printRow("every interleaving", verdicts)
+	m.printRow(i18n.Text("every interleaving"), verdicts)
 	m.printRow("", marks)
-	m.printRow("  schedules", schedules)
-	fmt.Fprintf(m.lab.Out, "\nThe last two rows: %s.\n%s\n%s", bounds, omitted, simplest)
+	m.printRow("  "+i18n.Text("schedules"), schedules)
+	fmt.Fprintf(m.lab.Out, "\n%s\n%s\n%s", i18n.Sprintf("The last two rows: %s.", bounds), omitted, simplest)
 }
 
 // expectedOfExploration is "" for the locks of the articles, which have several bugs. The others break in some
@@ -118,7 +118,7 @@ func (m *matrix) mark(subject locks.Subject, command string) string {
 
 // printRow prints a row, unless it is empty.
 func (m *matrix) printRow(name string, cells []string) {
-	text := drawing.Pad(21, translate.Lines(name))
+	text := drawing.Pad(21, name)
 	for _, cell := range cells {
 		text += drawing.Pad(7, cell)
 	}

@@ -13,10 +13,10 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/game"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 )
 
 // play starts the game on a lock, and continues with the next locks. Without MOVES, the player types them.
@@ -26,7 +26,8 @@ func (l *Lab) play(args arguments) error {
 	if err != nil {
 		return err
 	}
-	if bounds.Check, err = parsePromises(args.promises); err != nil {
+	bounds.Check, err = parsePromises(args.promises)
+	if err != nil {
 		return err
 	}
 	levels := slices.Concat(simulations.Stages(), articles.Subjects())
@@ -54,7 +55,7 @@ func (l *Lab) endGame(end game.End, moves string) error {
 	if l.interactive() && moves == "" {
 		return exitStatus(end)
 	}
-	fmt.Fprintln(l.Out, "\n"+translate.Text("The lock is not broken, so this command ends with an error."))
+	fmt.Fprintln(l.Out, "\n"+i18n.Text("The lock is not broken, so this command ends with an error."))
 	return exitStatus(end)
 }
 
@@ -90,12 +91,12 @@ func (l *Lab) moves(given string) io.Reader {
 // replayAndPicture says how to repeat a run of the game, and how to see it as a picture. promises is nil for those
 // of the lock; the pictures show only runs that break one of them, with as many processes as the schedule implies.
 func replayAndPicture(s locks.Subject, bounds explorer.Bounds, schedule string, promises []judge.Invariant) string {
-	text := commands.Fold(markdown.Width, "Again:    ", replayCommand(s, bounds, schedule, commands.List(promises))) + "\n"
+	text := commands.Fold(markdown.Width, i18n.Text("Again:    "), replayCommand(s, bounds, schedule, commands.List(promises))) + "\n"
 	if promises != nil || actorsArgument(bounds, schedule) != "" {
 		return text
 	}
 	return text + fmt.Sprintf("%s\n          report/index.html#schedule=%s&lock=%s\n",
-		commands.Fold(markdown.Width, "Picture:  ", commands.Make("report", commands.Stage(s.Name), schedule)), schedule, s.Name)
+		commands.Fold(markdown.Width, i18n.Text("Picture:  "), commands.Make("report", commands.Stage(s.Name), schedule)), schedule, s.Name)
 }
 
 // gameScreen returns what a player sees after some moves: args are the lock and the moves.

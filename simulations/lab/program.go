@@ -14,8 +14,8 @@ import (
 	"testing"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 )
 
@@ -35,7 +35,7 @@ func Main(args []string) {
 		status := 0
 		// The subtest has cleaned up when t.Run returns. The test runner itself knows only the statuses 0 and 1.
 		if !t.Run("run", func(t *testing.T) { status = runCommand(t, args, out) }) && status == 0 {
-			fmt.Fprintln(os.Stderr, translate.Text(couldNotRun))
+			fmt.Fprintln(os.Stderr, i18n.Text(couldNotRun))
 			status = 1
 		}
 		os.Exit(status)
@@ -50,11 +50,11 @@ func applySettings(args []string, notices io.Writer) []string {
 		os.Setenv(name, value)
 	}
 	language := strings.ToLower(os.Getenv("LAB_LANG"))
-	translate.Use(language)
-	if language != "" && !strings.HasPrefix(language, translate.Language()) {
+	i18n.Use(language)
+	if language != "" && !strings.HasPrefix(language, i18n.Language()) {
 		fmt.Fprintln(notices, "LAB_LANG can be zh, for Chinese, or en. The output is in English.")
 	}
-	os.Setenv("LAB_LANG", translate.Language())
+	os.Setenv("LAB_LANG", i18n.Language())
 	return args
 }
 
@@ -66,16 +66,17 @@ func runCommand(t *testing.T, args []string, out *os.File) int {
 	working, _ := os.Getwd()                 // without it, folders are relative to the lab's
 	lab := &Lab{T: t, Dir: working, In: os.Stdin, Out: out, Notices: os.Stderr, Language: os.Getenv("LAB_LANG")}
 	lab.Hangs = func(sentence string) {
-		fmt.Fprintln(os.Stderr, "\n"+translate.Text(sentence))
+		fmt.Fprintln(os.Stderr, "\n"+sentence)
 		os.Exit(1)
 	}
 	if markdown.IsTerminal(os.Stderr) {
 		lab.Progress = os.Stderr
 	}
 	err := lab.Run(args, markdown.ForFile(out))
-	if code := exitStatus(1); errors.As(err, &code) {
-		return int(code)
-	} else if err != nil {
+	if status, printed := errors.AsType[exitStatus](err); printed {
+		return int(status)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, explain(err))
 		return 1
 	}

@@ -8,8 +8,8 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/foreign"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 )
 
 const (
@@ -50,11 +50,11 @@ func (l *Lab) showingBuilds(ctx context.Context) context.Context {
 func (l *Lab) buildReporter() func(foreign.Progress) {
 	notice := l.noticer()
 	return func(p foreign.Progress) {
-		text := fmt.Sprintf(compiling, p.Number, p.Total)
+		text := i18n.Sprintf(compiling, p.Number, p.Total)
 		if p.Module != "" {
-			text = fmt.Sprintf(downloading, p.Number, p.Module)
+			text = i18n.Sprintf(downloading, p.Number, p.Module)
 		} else if p.OfLock {
-			text = fmt.Sprintf(compilingLock, p.Number, p.Total)
+			text = i18n.Sprintf(compilingLock, p.Number, p.Total)
 		}
 		if p.Number == 0 {
 			l.showProgress("")
@@ -71,9 +71,9 @@ func (l *Lab) noticer() func(text string) {
 	return func(text string) {
 		switch {
 		case l.Progress != nil:
-			l.showBusy(translate.Text(text))
+			l.showBusy(text)
 		case l.Notices != nil && time.Since(last) >= noticeInterval:
-			fmt.Fprintln(l.Notices, translate.Text(text))
+			fmt.Fprintln(l.Notices, text)
 			last = time.Now()
 		}
 	}

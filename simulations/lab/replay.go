@@ -7,6 +7,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -15,13 +16,14 @@ import (
 // replay repeats a run of a lock of the lab.
 func (l *Lab) replay(args arguments) error {
 	if args.schedule == "" {
-		return errors.New("SCHEDULE is missing: " + commands.MakeExample("replay"))
+		return i18n.Errorf("SCHEDULE is missing: %s", commands.MakeExample("replay"))
 	}
 	subject, bounds, err := parseExploration(args)
 	if err != nil {
 		return err
 	}
-	if bounds.Check, err = parsePromises(args.promises); err != nil {
+	bounds.Check, err = parsePromises(args.promises)
+	if err != nil {
 		return err
 	}
 	if args.actors == "" {
@@ -31,9 +33,9 @@ func (l *Lab) replay(args arguments) error {
 	if err != nil {
 		return err
 	}
-	result := string(run.Verdict)
+	result := run.Verdict.Word()
 	if run.Verdict == verdict.Stopped {
-		result = "not finished, no promise is broken"
+		result = i18n.Text("not finished, no promise is broken")
 	}
 	return l.printRun(args.schedule, subject.Name, result, run.String())
 }
@@ -45,7 +47,7 @@ func (l *Lab) replayLock(args arguments) error {
 		return err
 	}
 	if args.run == "" {
-		return errors.New("SCHEDULE or RACE is missing: " + commands.MakeExample("replay-lock"))
+		return i18n.Errorf("SCHEDULE or RACE is missing: %s", commands.MakeExample("replay-lock"))
 	}
 	if _, err := races.Find(args.run); err == nil {
 		lock.Race = args.run
@@ -66,7 +68,7 @@ func (l *Lab) replayLock(args arguments) error {
 	if last.Verdict == verdict.NotOffered && lock.Schedule != "" { // the schedule does not fit the lock
 		return errors.New(strings.TrimSpace(last.Story))
 	}
-	return l.printRun(args.run, judged.Conclude(lock).Folder, string(last.Verdict), last.Story)
+	return l.printRun(args.run, judged.Conclude(lock).Folder, last.Verdict.Word(), last.Story)
 }
 
 // printWithoutRun explains why there is no run to show. A lock that ends the process breaks the promise sound:
@@ -80,5 +82,5 @@ func (l *Lab) printWithoutRun(c userlock.Conclusion) error {
 }
 
 func (l *Lab) printRun(name, lock, result, timeline string) error {
-	return l.print(runBlock(fmt.Sprintf("%s on %s: %s\n\n%s", name, lock, result, timeline)))
+	return l.print(runBlock(describeRun(name, lock, result, timeline)))
 }

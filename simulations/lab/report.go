@@ -2,7 +2,6 @@ package lab
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,16 +9,17 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/report"
 )
 
-// report writes all runs to one HTML page: args may name a lock and a schedule to add to it.
+// report writes all runs to one HTML page. STAGE and SCHEDULE add a run to it.
 func (l *Lab) report(args arguments) error {
 	stage, schedule := args.stage, args.schedule
 	var added []report.Run
 	if stage+schedule != "" {
 		if schedule == "" {
-			return errors.New("SCHEDULE is missing: " + commands.Make("report", "2", "AAAtBA"))
+			return i18n.Errorf("SCHEDULE is missing: %s", commands.Make("report", "2", "AAAtBA"))
 		}
 		subject, err := simulations.FindSubject(stage, subjects())
 		if err != nil {
@@ -54,6 +54,6 @@ func (l *Lab) writePage(page report.Page, name string) error {
 		address += "#" + run.Address()
 	}
 	runs := bytes.Count(text.Bytes(), []byte("<article ")) // page.Runs omits those of the shop
-	_, err := fmt.Fprintf(l.Out, "%s: %s runs, %s KB. Open it in a browser.\n", address, drawing.Thousands(runs), drawing.Thousands(text.Len()/1000))
+	_, err := fmt.Fprintln(l.Out, i18n.Sprintf("%s: %s runs, %s KB. Open it in a browser.", address, drawing.Thousands(runs), drawing.Thousands(text.Len()/1000)))
 	return err
 }

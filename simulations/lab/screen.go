@@ -23,7 +23,7 @@ func (l *Lab) prepareScreen(c commands.Command) {
 	}
 	if l.interactive() {
 		columns, rows := terminal.Size(l.Out.(*os.File))
-		l.pager = &terminal.Pager{Out: l.Out, In: bufio.NewReader(l.In), Columns: columns, Rows: rows, Prompt: translate.Text(prompt)}
+		l.pager = &terminal.Pager{Out: l.Out, In: bufio.NewReader(l.In), Columns: columns, Rows: rows, Prompt: i18n.Text(prompt)}
 		l.Out = l.pager
 	}
 	l.Out = translator{progressCleaner{l.Out, l}}

@@ -1,11 +1,11 @@
 package lab
 
 import (
-	"fmt"
 	"io"
 	"time"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // timeLimit is for commands that take seconds. It allows for a slow machine, and for races on a server, which run in
@@ -18,7 +18,7 @@ func (l *Lab) limitTime(c commands.Command) (stop func()) {
 		return func() {}
 	}
 	timer := time.AfterFunc(timeLimit, func() {
-		l.Hangs(fmt.Sprintf("%s was stopped after %d minutes. A lock may contain an endless loop.", c.Name, int(timeLimit.Minutes())))
+		l.Hangs(i18n.Sprintf("%s was stopped after %d minutes. A lock may contain an endless loop.", c.Name, int(timeLimit.Minutes())))
 	})
 	in := l.In
 	l.In = patientReader{in, timer}

@@ -10,12 +10,12 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/waiters"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/report"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -40,8 +40,8 @@ func (l *Lab) playAsExpected(race, lock string) (report.Run, error) {
 	if isExpected(run.Report, want, run.About) {
 		return run, nil
 	}
-	text := fmt.Sprintf("%s on %s: %s\n\n%s", run.Race, run.Lock, run.Verdict, run)
-	unexpected := unexpectedRun{run: text, want: string(want), folders: sourceFolders(run.Lock)}
+	text := describeRun(run.Race, run.Lock, run.Verdict.Word(), run.String())
+	unexpected := unexpectedRun{run: text, want: want.Word(), folders: sourceFolders(run.Lock)}
 	if want == verdict.Broken {
 		unexpected.want += "  " + string(run.About)
 	}
@@ -79,10 +79,10 @@ func (l *Lab) showIfUnexpected(err error) error {
 	if !ok {
 		return err
 	}
-	text := runBlock(unexpected.run) + "\n" + markdown.Fence("text", translate.Text("Expected:")+"  "+unexpected.want+"\n")
-	text += "\n" + lessonDoesNotFit + "\n\n"
+	text := runBlock(unexpected.run) + "\n" + markdown.Fence("text", i18n.Text("Expected:")+"  "+unexpected.want+"\n")
+	text += "\n" + i18n.Text(lessonDoesNotFit) + "\n\n"
 	if l.redis != nil {
-		text += serverMayDiffer + "\n\n"
+		text += i18n.Text(serverMayDiffer) + "\n\n"
 	}
 	if err := l.print(text + l.howToRestore(unexpected.folders...)); err != nil {
 		return err
@@ -100,9 +100,9 @@ func (l *Lab) howToRestore(folders ...string) string {
 		commands += fmt.Sprintf("git checkout HEAD -- %q \":^*/exercise*\"\n", path)
 	}
 	if _, err := os.Stat(filepath.Join(l.Root, ".git")); err != nil {
-		return fmt.Sprintf(restoreByCopying, strings.Join(paths, ", ")) + "\n"
+		return i18n.Sprintf(restoreByCopying, strings.Join(paths, ", ")) + "\n"
 	}
-	return restoreWithGit + "\n\n" + markdown.Fence("sh", commands)
+	return i18n.Text(restoreWithGit) + "\n\n" + markdown.Fence("sh", commands)
 }
 
 // sourceFolders returns the folders whose code decides the verdicts of a lock of the lab.
