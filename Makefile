@@ -83,7 +83,7 @@ NO_SERVER_COLUMN := 没有安装 redis-server，有些故障场景不会运行�
 endif
 
 .DEFAULT:
-	@typed='$(subst ','\'',$@)'; nearest=$$(awk -f simulations/commands/nearest.awk "$$typed" $(TARGETS) help); \
+	@typed='$(subst ','\'',$@)'; nearest=$$($(TYPO) target "$$typed"); \
 	{ if [ -n "$$nearest" ]; then printf '$(NEAREST)\n' "$$typed" "$$nearest"; else printf '$(NO_TARGET)\n' "$$typed"; fi; \
 	echo '$(ALL_TARGETS)'; } >&2; exit 1
 

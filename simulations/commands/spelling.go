@@ -1,14 +1,15 @@
 package commands
 
 import (
+	"cmp"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// This file recognises the names of variables as people type them. variables.mk and nearest.awk do the same for make,
-// before the lab is built.
+// This file recognises the names of variables as people type them. Make accepts the same spellings (spellings.awk), and
+// leaves typing mistakes to this file (package typo).
 
 // settings are the environment variables that the lab reads.
 var settings = []string{"LAB_LANG", "REDIS_URL", "NO_COLOR"}
@@ -106,14 +107,54 @@ func sameWord(typed string, names []string) string {
 	return ""
 }
 
-// nearest returns the name that is most like the typed one, or "". A name may have a mistake for every three of its
+// NearestName returns the name that is most like the typed one, or "". A name may have a mistake for every three of its
 // letters, but no more than two.
-func nearest(typed string, names []string) (found string) {
+func NearestName(typed string, names []string) (found string) {
 	fewest := 3
 	for _, name := range names {
 		mistakes := min(distance(letters(typed), letters(name)), distance(singular(typed), singular(name)))
 		if mistakes < fewest && mistakes <= len(letters(name))/3 {
 			found, fewest = name, mistakes
+		}
+	}
+	return found
+}
+
+// numberApart matches goals such as "exercise 2", "hint2 3" and "hint 2 3".
+var numberApart = regexp.MustCompile(`^([a-z]+) ?(\d+)(?: (\d+))?$`)
+
+// MeantGoal returns what to type after make instead of goals that it does not know, or "": "stage3" for "stgae3", and
+// "hint2 N=3" for "hint 2 3". Of the goals, it repeats only numbers, because they could contain a password.
+func MeantGoal(goals string) string {
+	if !strings.Contains(goals, " ") {
+		return nearestTarget(strings.ToLower(goals))
+	}
+	parts := numberApart.FindStringSubmatch(goals)
+	if parts == nil {
+		return ""
+	}
+	name, number, n := parts[1], parts[2], parts[3]
+	c, _ := Find(name)
+	switch {
+	case c.Target != name+"%":
+		return ""
+	case n == "":
+		return name + number
+	case slices.Contains(c.Args, "N"):
+		return name + number + " N=" + n
+	}
+	return ""
+}
+
+var lastNumber = regexp.MustCompile(`\d+$`)
+
+// nearestTarget returns the target that is most like the typed one, or "". It may have a mistake for every three letters.
+func nearestTarget(typed string) (found string) {
+	number, fewest := cmp.Or(lastNumber.FindString(typed), "1"), len(typed)/3+1
+	for _, c := range append(All(), Command{Target: "help"}) {
+		target := strings.Replace(c.Target, "%", number, 1)
+		if mistakes := distance(typed, target); target != "" && mistakes < fewest {
+			found, fewest = target, mistakes
 		}
 	}
 	return found

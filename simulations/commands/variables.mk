@@ -1,4 +1,4 @@
-# Recognises the variables of the command line as people type them; spelling.go does the same for the lab's program.
+# Checks the command line before any target runs, and accepts its variables in other spellings, as spelling.go does.
 # Messages name variables, and never show a value: it could contain a password. This file must work with GNU make 3.81.
 # Its functions have a hyphen in their names, because a variable of the command line with the same name would replace them.
 
@@ -14,18 +14,22 @@ endif
 
 shell-quote = '$(subst ','\'',$1)'
 
-# $(call match-names,same,TYPED NAMES,RIGHT NAMES) returns "typed:RIGHT" for each other spelling of a right name, and
-# $(call match-names,near,…) for each name with a typing mistake.
-match-names = $(if $(strip $2),$(shell awk -v match_by=$1 -f simulations/commands/nearest.awk $(call shell-quote,$2) $3))
+# Go finds what a word that make does not know was meant to be. Before version 4.4, $(shell) gets no exported variables.
+TYPO = GOFLAGS=$(call shell-quote,$(GOFLAGS)) go run ./simulations/internal/typo
+
+# With typed names and right names, these return "typed:RIGHT" for each other spelling, and for each typing mistake.
+other-spellings = $(if $(strip $1),$(shell awk -f simulations/commands/spellings.awk $(call shell-quote,$1) $2))
+typing-mistakes = $(if $(strip $1),$(shell $(TYPO) variable $(call shell-quote,$1) '$2'))
 typed-name = $(firstword $(subst :, ,$1))
 right-name = $(lastword $(subst :, ,$1))
 
 # $(call print-message,MESSAGE,TEXT,TEXT) prints the message of that name; refuse-with also ends make.
 print-message = $(shell printf '$($1)\n' $(if $2,$(call shell-quote,$2)) $(if $3,$(call shell-quote,$3)) >&2)
 refuse-with = $(call print-message,$1,$2,$3)$(error $(NOTHING_RUN))
+refuse-if-any = $(if $2,$(call refuse-with,$1,$2))
 
 # $(call accept-spellings,NAMES) sets these variables from their other spellings: "fault=1" sets FAULTS.
-accept-spellings = $(foreach pair,$(call match-names,same,$(filter-out $1,$(TYPED)),$1),$(call rename-variable,$(call typed-name,$(pair)),$(call right-name,$(pair))))
+accept-spellings = $(foreach pair,$(call other-spellings,$(filter-out $1,$(TYPED)),$1),$(call rename-variable,$(call typed-name,$(pair)),$(call right-name,$(pair))))
 rename-variable = $(if $(filter $2,$(TYPED)),$(eval TWICE := $2))$(eval override $2 = $$($1))$(eval export $2)$(eval TYPED := $(filter-out $1,$(TYPED)) $2)
 
 $(strip $(call accept-spellings,$(SETTINGS)))
@@ -56,34 +60,27 @@ export LAB_LANG
 
 # The rest needs the lists of the table, so the Makefile expands CHECK_COMMAND_LINE after its rules.
 GOALS = $(or $(MAKECMDGOALS),help)
-AFTER_GOAL = $(wordlist 2,$(words $(GOALS)),$(GOALS))
 ALL_GOALS = $(TARGETS) help lab check-% update-api
+UNKNOWN_AFTER_GOAL = $(filter-out $(ALL_GOALS),$(wordlist 2,$(words $(GOALS)),$(GOALS)))
 
 # $(call variables-of-goals,SUFFIX) returns the variables of the goals. With "-lock", it returns those for a lock of the user.
 variables-of-goals = $(foreach target,$(TARGETS),$(if $(filter $(target),$(GOALS)),$(or $(READS_$(subst %,,$(target))$1),$(READS_$(subst %,,$(target))))))
 READ = $(strip $(call variables-of-goals,$(if $(value LOCK)$(value PROGRAM)$(value JAVA_LOCK),-lock)))
 UNUSED = $(filter-out $(READ) $(SETTINGS) $(TOOL_VARIABLES) LAB LAB_PROGRAM PACKAGES MAKE%,$(TYPED))
-MISSPELLED = $(firstword $(call match-names,near,$(filter-out $(VARIABLES),$(UNUSED)),$(call variables-of-goals,) $(call variables-of-goals,-lock) $(SETTINGS)))
+MISSPELLED = $(firstword $(call typing-mistakes,$(filter-out $(VARIABLES),$(UNUSED)),$(call variables-of-goals,) $(call variables-of-goals,-lock) $(SETTINGS)))
 
 # In "make play 2", make would play stage 1 before it finds no target 2. Its own error would also show an address.
-NAMELESS = $(if $(READ),$(filter-out $(ALL_GOALS),$(AFTER_GOAL)))$(findstring :,$(GOALS))$(findstring @,$(GOALS))
+NAMELESS = $(if $(READ),$(UNKNOWN_AFTER_GOAL))$(findstring :,$(GOALS))$(findstring @,$(GOALS))
 
-# MEANT is the right form of a line with a number apart: "exercise2" for "exercise 2", and "hint2 N=3" for "hint2 3" or
-# "hint 2 3". It is empty for other lines, and repeats only numbers and the name of a target.
-without-digits = $(subst 0,,$(subst 1,,$(subst 2,,$(subst 3,,$(subst 4,,$(subst 5,,$(subst 6,,$(subst 7,,$(subst 8,,$(subst 9,,$1))))))))))
-GOAL_NAME = $(call without-digits,$(firstword $(GOALS)))
-GOAL_NUMBERS = $(patsubst $(GOAL_NAME)%,%,$(firstword $(GOALS))) $(AFTER_GOAL)
-ONLY_NUMBERS = $(and $(AFTER_GOAL),$(filter $(GOAL_NAME)\%,$(TARGETS)),$(if $(strip $(call without-digits,$(GOAL_NUMBERS))),,yes))
-TAKES_N = $(and $(filter N,$(READS_$(GOAL_NAME))),$(filter 2,$(words $(GOAL_NUMBERS))))
-WITH_NUMBER = $(GOAL_NAME)$(firstword $(GOAL_NUMBERS))
-MEANT = $(if $(ONLY_NUMBERS),$(if $(TAKES_N),$(WITH_NUMBER) N=$(lastword $(GOALS)),$(if $(word 2,$(GOAL_NUMBERS)),,$(WITH_NUMBER))))
+# The right form of a line with a number apart, such as "exercise2" for "exercise 2".
+MEANT = $(if $(UNKNOWN_AFTER_GOAL),$(shell $(TYPO) target $(call shell-quote,$(GOALS))))
 
 # An unused variable is no error, because it may be meant for a program that the lab starts.
 define CHECK_COMMAND_LINE
 $(call accept-spellings,$(VARIABLES))
-$(if $(MEANT),$(call refuse-with,NUMBER_APART,$(MEANT)))
+$(call refuse-if-any,NUMBER_APART,$(MEANT))
 $(if $(NAMELESS),$(call refuse-with,NO_NAME))
-$(if $(TWICE),$(call refuse-with,TWO_VALUES,$(TWICE)))
+$(call refuse-if-any,TWO_VALUES,$(TWICE))
 $(foreach pair,$(MISSPELLED),$(call refuse-with,NO_VARIABLE,$(call typed-name,$(pair)),$(call right-name,$(pair))))
 $(if $(and $(UNUSED),$(filter $(ALL_GOALS),$(GOALS))),
 	$(call print-message,NOT_USED,$(GOALS),$(UNUSED))
