@@ -10,9 +10,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/shop"
-	"redislocklab/simulations/translate"
 	renewal "redislocklab/stage5_renewal"
 )
 
@@ -20,8 +20,8 @@ import (
 
 // showShop lets buyers call a handler for the last ticket, prints a run, and returns its damage.
 func showShop(t *testing.T, buy shopcheck.Buy, buyers ...string) string {
-	translate.Use(os.Getenv("LAB_LANG"))
-	t.Cleanup(func() { translate.Use("") })
+	i18n.Use(os.Getenv("LAB_LANG"))
+	t.Cleanup(func() { i18n.Use("") })
 	handler := shopcheck.Handler{New: func(int) shopcheck.Buy { return buy }}
 	situation := shopcheck.Situation{Stock: 1, Requests: shopcheck.Requests(buyers...), MinSales: 1, Bounds: shopcheck.Within(0, 0)}
 	result, err := shopcheck.Explore(t, handler, situation)
@@ -39,7 +39,7 @@ func TestTheLastTicket(t *testing.T) {
 	conditionalUpdate, err := shopcheck.FindHandler("update")
 	require.NoError(t, err)
 	t.Run("unlock, then commit", func(t *testing.T) {
-		require.Contains(t, showShop(t, shopcheck.OnPlain(unlockFirst), "Ann", "Bob"), translate.Text("2 tickets sold, but there was only 1"))
+		require.Contains(t, showShop(t, shopcheck.OnPlain(unlockFirst), "Ann", "Bob"), i18n.Sprintf("%d tickets sold, but there was only 1", 2))
 	})
 	t.Run("commit, then unlock", func(t *testing.T) {
 		require.Empty(t, showShop(t, shopcheck.OnPlain(shop.SellWithWatchdog), "Ann", "Bob"))
@@ -68,7 +68,7 @@ func TestLockTwice(t *testing.T) {
 		secondLock = shop.SellWithWatchdog(ctx, client, db, order)
 		return secondLock
 	}
-	require.Contains(t, showShop(t, shopcheck.OnPlain(lockTwice), "Ann"), translate.Text("0 of 1 requests succeeded, but at least 1 must"))
+	require.Contains(t, showShop(t, shopcheck.OnPlain(lockTwice), "Ann"), i18n.Sprintf("%d of %d requests succeeded, but at least %d must", 0, 1, 1))
 	fmt.Fprintf(t.Output(), "\nthe same *Lock: %v\na second *Lock: %v\n", sameLock, secondLock)
 	require.ErrorIs(t, sameLock, renewal.ErrHeld)
 	require.ErrorIs(t, secondLock, context.DeadlineExceeded)

@@ -9,13 +9,16 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
 
 func TestComparisonsAreTranslated(t *testing.T) {
-	g := &Generator{T: t, Root: "../..", translated: true}
+	i18n.Use("zh")
+	t.Cleanup(func() { i18n.Use("") })
+	g := &Generator{T: t, Root: "../.."}
 	for _, name := range []string{"stage-comparison", "stage-verdicts", "article2-comparison"} {
 		table, err := g.renderBlock([]string{name})
 		require.NoError(t, err)

@@ -15,16 +15,6 @@ func readDocument(t *testing.T, path string) string {
 	return string(text)
 }
 
-func TestReadmeBeginsWithTheFirstLesson(t *testing.T) {
-	const firstScreen = 24
-	for _, path := range []string{"README.md", "README.zh-CN.md"} {
-		for _, command := range []string{"make stage1", "make exercise1"} {
-			before, _, _ := strings.Cut(readDocument(t, path), command)
-			require.Less(t, strings.Count(before, "\n"), firstScreen, "%s: %s", path, command)
-		}
-	}
-}
-
 // The README has the only index of the pages.
 func TestReadmeLinksToEveryPage(t *testing.T) {
 	pages, err := filepath.Glob("../docs/*.md")

@@ -20,6 +20,6 @@ func TestDiffShowsTheIdeaAndNamesTheRest(t *testing.T) {
 		require.Contains(t, all, c.idea)
 		require.Contains(t, all, c.detail)
 		require.NotContains(t, all, "input.go", "only its package name differs")
-		require.ErrorContains(t, lab.Run([]string{"diff", c.stage, "al"}, false), "SHOW=all shows")
+		require.ErrorContains(t, lab.Run([]string{"diff", c.stage, "al"}, false), "SHOW=all")
 	}
 }

@@ -10,9 +10,9 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/game"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -51,7 +51,7 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 		}
 	}
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
-		half := translate.Text(judge.CrashHalf)
+		half := i18n.Lookup(judge.CrashHalf)
 		require.Contains(t, lab.run(nil, "explore", "3", "", "", "1"), half)
 		require.NotContains(t, lab.run(nil, "explore", "4"), half)
 	})

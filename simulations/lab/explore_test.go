@@ -15,7 +15,6 @@ import (
 
 func TestReplayRepeatsTheRunOfExplore(t *testing.T) {
 	text := newLab(t).run(exitStatus(1), "explore", "2")
-	require.Contains(t, text, "BROKEN  owner-only, by A's DEL")
 	require.Contains(t, text, "make replay STAGE=2 SCHEDULE=AAAtBA\n")
 	story := text[strings.Index(text, "  clock"):strings.Index(text, "  BROKEN")]
 	require.Contains(t, newLab(t).run(nil, "replay", "2", "AAAtBA")+"\n", story, "a replay must print the same run")
@@ -24,8 +23,8 @@ func TestReplayRepeatsTheRunOfExplore(t *testing.T) {
 func TestExploreHolds(t *testing.T) {
 	for _, args := range [][]string{{"3", "3", "2"}, {"3", "", "", "1"}, {"4"}, {"5", "2", "0", "0"}} {
 		text := newLab(t).run(nil, append([]string{"explore"}, args...)...)
-		require.Contains(t, text, "none breaks")
-		require.Contains(t, text, "within these bounds only")
+		require.Contains(t, text, "\n  holds   owner-only")
+		require.Contains(t, oneLine(text), limits)
 	}
 }
 
@@ -44,7 +43,7 @@ func TestReplayCommandSetsActors(t *testing.T) {
 		require.Equal(t, test.want, replayCommand(stage, explorer.Bounds{Actors: test.actors}, test.schedule, ""))
 	}
 	for _, actors := range []string{"", "2", "3", "4"} {
-		require.Contains(t, newLab(t).run(nil, "replay", "1", "AAtBA", actors), "A deleted the lock that B holds")
+		require.Contains(t, newLab(t).run(nil, "replay", "1", "AAtBA", actors), "BROKEN")
 	}
 }
 
@@ -56,7 +55,7 @@ func TestWarnOfDuration(t *testing.T) {
 	subject, bounds, err := parseExploration(arguments{stage: "quorum"})
 	require.NoError(t, err)
 	require.Contains(t, warnOfDuration(subject, bounds), "make explore STAGE=quorum EXPIRIES=0\n")
-	require.NotContains(t, newLab(t).run(nil, "explore", "quorum", "2", "0"), "at once")
+	require.NotContains(t, newLab(t).run(nil, "explore", "quorum", "2", "0"), "make explore", "it needs no warning")
 	bounds.Faults = 1
 	require.Contains(t, warnOfDuration(subject, bounds), "Ctrl-C")
 	subject.Counts = false

@@ -24,9 +24,9 @@ func TestLessonHasTwoParts(t *testing.T) {
 	first, found := strings.CutSuffix(whole, second)
 	require.True(t, found, "the parts are the whole lesson")
 	require.Contains(t, first, "BROKEN")
-	require.Contains(t, first, "Your turn: make exercise3.")
+	require.Contains(t, first, "make exercise3")
 	require.NotContains(t, first, "unlock.lua", "the first part must not have the answer")
-	require.ErrorContains(t, lab.Run([]string{"lesson", "3", "changes"}, false), "SHOW=change shows")
+	require.ErrorContains(t, lab.Run([]string{"lesson", "3", "changes"}, false), "SHOW=change")
 }
 
 func TestLessonsAskBeforeTheyAnswer(t *testing.T) {

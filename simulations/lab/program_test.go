@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/sourcecode"
-	"redislocklab/simulations/translate"
 )
 
 func TestProgramName(t *testing.T) {
@@ -48,7 +48,7 @@ func TestCommandsThatChangeFilesNeedAClone(t *testing.T) {
 }
 
 func TestSettingsCanBeArguments(t *testing.T) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	for typed, want := range map[string]struct{ language, notice string }{
 		"LAB_LANG=ZH": {"zh", ""}, "lab_lang=zh-CN": {"zh", ""}, "LAB_LANG=EN_us": {"en", ""}, "LAB_LANG=": {"en", ""},
 		"LAB_LANG=cn": {"en", "LAB_LANG can be zh, for Chinese, or en. The output is in English.\n"},
