@@ -34,17 +34,10 @@ type Group struct {
 func Steps(tr trace.Trace) []Step { return stepsWith(tr, wording{Action, explainedResult}) }
 
 // RawSteps is Steps for programs: it has the commands and replies as they were sent, and not their meaning.
-func RawSteps(tr trace.Trace) []Step { return stepsWith(tr, wording{action, result}) }
+func RawSteps(tr trace.Trace) []Step { return stepsWith(tr, wording{action, rawResult}) }
 
 // wording describes the two parts of an event.
 type wording struct{ action, result func(trace.Event) string }
-
-func explainedResult(e trace.Event) string {
-	if e.Kind == trace.Lost && e.Command.Reply.Text == "" {
-		return i18n.Text("no reply") // "lost" alone seems to be about the lock
-	}
-	return result(explained(e))
-}
 
 func stepsWith(tr trace.Trace, describe wording) (steps []Step) {
 	nth := make([]int, 1, len(tr)+1) // the step of each event, both counted from 1

@@ -2,10 +2,11 @@ package explorer
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"testing"
 
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -17,7 +18,7 @@ import (
 type Bounds struct {
 	Actors   int               // processes, 1 to 4
 	Expiries int               // how often a lease, or the time limit of a wait, ends while processes are slow; -1: never
-	Faults   int               // how many of: crash, lost request, lost reply, pause, delay
+	Faults   int               // how many of FaultSteps
 	Check    []judge.Invariant // nil: judge.Promises of the subject
 	Ignore   []judge.Invariant // violations of these end their run, but not the exploration
 
@@ -40,28 +41,21 @@ type Bounds struct {
 	MaxStates   int // a million take about 2 GB
 }
 
-// String describes the bounds: "every interleaving of 2 processes, up to 1 expiry, no fault".
+// String describes the bounds in the language of the output:
+// "every interleaving of 2 processes, up to 1 expiry, no fault".
 func (b Bounds) String() string {
 	b = b.withDefaultCounts()
-	fault := "fault"
+	faultLimit := i18n.Count(b.Faults, i18n.Mark("no fault"), i18n.Mark("up to 1 fault"), i18n.Mark("up to %d faults"))
 	switch {
 	case b.OnlyPauses:
-		fault = "pause"
-	case b.OnlyFaults != "" && strings.Trim(b.OnlyFaults, schedule.DelayLetters) == "":
-		fault = "delay"
+		faultLimit = i18n.Count(b.Faults, i18n.Mark("no pause"), i18n.Mark("up to 1 pause"), i18n.Mark("up to %d pauses"))
+	case b.OnlyFaults != "" && strings.Trim(b.OnlyFaults, faults.Delays.Letters()) == "":
+		faultLimit = i18n.Count(b.Faults, i18n.Mark("no delay"), i18n.Mark("up to 1 delay"), i18n.Mark("up to %d delays"))
 	}
-	return fmt.Sprintf("every interleaving of %s, %s, %s",
-		atMost(b.Actors, "process", "processes", ""), atMost(b.Expiries, "expiry", "expiries", "up to "), atMost(b.Faults, fault, fault+"s", "up to "))
-}
-
-func atMost(n int, one, many, prefix string) string {
-	switch {
-	case n <= 0:
-		return "no " + one
-	case n == 1:
-		return prefix + "1 " + one
-	}
-	return fmt.Sprintf("%s%d %s", prefix, n, many)
+	return i18n.Sprintf("every interleaving of %s, %s, %s",
+		i18n.Count(b.Actors, i18n.Mark("no process"), i18n.Mark("1 process"), i18n.Mark("%d processes")),
+		i18n.Count(b.Expiries, i18n.Mark("no expiry"), i18n.Mark("up to 1 expiry"), i18n.Mark("up to %d expiries")),
+		faultLimit)
 }
 
 func (b Bounds) withDefaultCounts() Bounds {

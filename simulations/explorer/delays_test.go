@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
@@ -57,7 +58,7 @@ func TestDelaysAreOfferedOnlyWhereTheyMatter(t *testing.T) {
 		{5, "ABB", ""},
 		{5, "ABBt", "Al Ao Az"},
 	} {
-		at, err := ReplayPosition(t, simulations.Stages()[test.stage-1], Bounds{Faults: 1, OnlyFaults: schedule.DelayLetters}, test.schedule)
+		at, err := ReplayPosition(t, simulations.Stages()[test.stage-1], Bounds{Faults: 1, OnlyFaults: faults.Delays.Letters()}, test.schedule)
 		require.NoError(t, err)
 		var delays []string
 		for _, step := range at.Steps {
@@ -106,7 +107,7 @@ func TestStagesHoldWithDelays(t *testing.T) {
 		stages = stages[:1]
 	}
 	for _, stage := range stages {
-		report := Explore(t, stage, Bounds{Faults: 1, OnlyFaults: schedule.DelayLetters})
+		report := Explore(t, stage, Bounds{Faults: 1, OnlyFaults: faults.Delays.Letters()})
 		require.Equal(t, verdict.Holds, report.Verdict, "%s: %s\n%s", stage.Name, report.Schedule, report)
 	}
 }
@@ -131,7 +132,7 @@ func TestReductionsWithDelays(t *testing.T) {
 			subjects = append(subjects, toy.Random(n))
 		}
 	}
-	for _, letter := range strings.Split(schedule.DelayLetters, "") {
+	for _, letter := range strings.Split(faults.Delays.Letters(), "") {
 		compared := 0
 		for _, subject := range subjects {
 			for _, bounds := range []Bounds{{Expiries: -1, Faults: 1}, {Actors: 1, Faults: 1}, {Actors: 1, Expiries: -1, Faults: 2}} {

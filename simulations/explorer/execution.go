@@ -168,7 +168,8 @@ func (x *execution) step(step string) {
 	for x.observe(); x.mustWait(); x.observe() {
 		x.lastProcess = ""
 		x.advance(false)
-		if x.limitLength(""); x.view.Now-since > max(maxWait, x.Stretched(maxWait)) {
+		x.limitLength("")
+		if x.view.Now-since > max(maxWait, x.Stretched(maxWait)) {
 			x.ReportEndless()
 		}
 	}

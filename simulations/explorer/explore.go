@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
@@ -88,7 +89,8 @@ const pollsTooOften = "a waiter polls too often to try every interleaving; let i
 func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) verdict.Report {
 	defer search.TuneMemory()()
 	defer search.EnlargeStacks()()
-	if e.lock = preflight.Check(t, e.subject); e.lock.Said != nil {
+	e.lock = preflight.Check(t, e.subject)
+	if e.lock.Said != nil {
 		return *e.lock.Said
 	}
 	e.subject = e.lock.Adapt(e.subject)
@@ -114,7 +116,7 @@ func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) v
 		case e.irreproducible.Load(): // the steps after it are unexplored
 			return verdict.Report{Verdict: verdict.NotJudged, Reason: irreproducibleReason(e.subject)}
 		case e.cutShort:
-			return verdict.Report{Verdict: verdict.NotJudged, Reason: pollsTooOften}
+			return verdict.Report{Verdict: verdict.NotJudged, Reason: i18n.Text(pollsTooOften)}
 		case e.nondeterministic && repetition < repetitions: // another search may see another outcome
 			e.nondeterministic, complete = false, e.report(verdict.Holds)
 			repetition++

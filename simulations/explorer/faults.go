@@ -3,6 +3,7 @@ package explorer
 import (
 	"strings"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/world"
@@ -13,33 +14,42 @@ func (x *execution) faultsAt(a world.ProcessView, step string) (letters []string
 	if x.faultsUsed >= x.bounds.Faults || a.Piped {
 		return nil
 	}
-	for _, f := range schedule.Faults {
-		if x.bounds.allows(f) && x.makesDifference(f.Fault, a, step) {
+	for _, f := range faults.AtSteps {
+		if x.bounds.allows(f) && applies(f.Where, a, step) && x.makesDifference(f.ID, a, step) {
 			letters = append(letters, f.Letter)
 		}
 	}
 	return letters
 }
 
-func (b Bounds) allows(f FaultStep) bool {
-	return (!b.OnlyPauses || f.Fault == sim.PauseAfter) && (b.OnlyFaults == "" || strings.Contains(b.OnlyFaults, f.Letter))
+func (b Bounds) allows(f faults.Fault) bool {
+	return (!b.OnlyPauses || f.ID == faults.PauseAfter) && (b.OnlyFaults == "" || strings.Contains(b.OnlyFaults, f.Letter))
+}
+
+// applies reports whether a fault can happen at a step. Like makesDifference, it may use only a part of the view.
+func applies(where faults.Where, a world.ProcessView, step string) bool {
+	switch where {
+	case faults.LastingCommand:
+		return sim.MayBeLate(step) && !a.Exposed
+	case faults.FirstStep:
+		return notStarted(a)
+	}
+	return true
 }
 
 // makesDifference tells whether a fault can lead to other runs than the simpler faults do. It may only use the parts
 // of the view that state.worldView restores.
-func (x *execution) makesDifference(fault sim.Fault, a world.ProcessView, step string) bool {
+func (x *execution) makesDifference(fault faults.ID, a world.ProcessView, step string) bool {
 	if step == world.Write { // see slowRenewal
-		return fault == sim.SlowReply && x.renews(&a) && len(a.Steps) == 1 && !worked(a, x.view.Now, x.lock) && !x.hasRival(a)
+		return fault == faults.SlowReply && x.renews(&a) && len(a.Steps) == 1 && !worked(a, x.view.Now, x.lock) && !x.hasRival(a)
 	}
 	switch fault {
-	case sim.LateRequest:
-		return sim.MayBeLate(step) && !a.Exposed
-	case sim.TimeOut: // for a lock without timers it is a lost reply and a pause, and so it is for a read
+	case faults.TimeOut: // for a lock without timers it is a lost reply and a pause, and so it is for a read
 		return (x.lock.Waits || x.lock.Renews) && sim.MayBeLate(step)
-	case sim.SlowReply: // outside the critical section, the process waits for the reply as if it were paused
+	case faults.SlowReply: // outside the critical section, the process waits for the reply as if it were paused
 		return a.Inside
-	case sim.LateSubscription: // it lasts for the whole program, and matters only if the process has to wait
-		return x.lock.Waits && notStarted(a) && x.hasRival(a)
+	case faults.LateSubscription: // it matters only if the process has to wait
+		return x.lock.Waits && x.hasRival(a)
 	}
 	return true
 }
@@ -52,11 +62,11 @@ func (x *execution) hasRival(a world.ProcessView) bool {
 }
 
 // take executes the nth step of a process, and counts its fault.
-func (x *execution) take(process, nth int, fault sim.Fault) {
-	if fault == sim.SlowReply && x.view.Actors[process].Steps[nth] == world.Write {
+func (x *execution) take(process, nth int, fault faults.ID) {
+	if fault == faults.SlowReply && x.view.Actors[process].Steps[nth] == world.Write {
 		x.slowRenewal(process)
 		x.faultsUsed++
-	} else if x.Take(process, nth, fault) && fault != sim.NoFault {
+	} else if x.Take(process, nth, world.Fault(fault)) && fault != faults.None {
 		x.faultsUsed++
 	}
 }
@@ -67,7 +77,7 @@ func (x *execution) slowRenewal(process int) {
 	x.lastProcess = ""
 	x.advance(false)
 	if a := x.view.Actors[process]; x.Broken() == nil && a.Inside && a.Steps[0] != world.Write {
-		x.Take(process, 0, sim.SlowReply)
+		x.Take(process, 0, world.Fault(faults.SlowReply))
 	}
 }
 

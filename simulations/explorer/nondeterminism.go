@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/locks"
@@ -39,9 +40,9 @@ const (
 // irreproducibleReason says why a lock with irreproducible runs is not judged.
 func irreproducibleReason(subject locks.Subject) string {
 	if subject.Counts { // then states merge that differ for a lock that does more than count
-		return countsReason
+		return i18n.Text(countsReason)
 	}
-	return randomReason
+	return i18n.Text(randomReason)
 }
 
 // isNondeterministic tells whether a run that violates a promise does not always do so.

@@ -2,11 +2,11 @@ package explorer
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"testing"
 
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
@@ -102,7 +102,8 @@ func (r *Replayer) position(t *testing.T, bounds Bounds, schedule string, anyExp
 		if !retry {
 			break
 		}
-		if at.Tries = try + 1; at.Verdict == verdict.Broken {
+		at.Tries = try + 1
+		if at.Verdict == verdict.Broken {
 			break
 		}
 	}
@@ -113,8 +114,8 @@ func (r *Replayer) position(t *testing.T, bounds Bounds, schedule string, anyExp
 func (x *execution) replay(steps string) (Position, error) {
 	if !x.follow(steps) && x.Broken() == nil {
 		next := schedule.Split(steps[len(x.schedule):])[0]
-		return Position{}, fmt.Errorf("step %d of %s, %q, is not enabled there; enabled steps: %s",
-			len(schedule.Split(x.schedule))+1, schedule.Abbreviate(steps), next, cmp.Or(strings.Join(x.enabled(), " "), "none, because the run has ended"))
+		return Position{}, i18n.Errorf("step %d of %s, %q, is not enabled there; enabled steps: %s",
+			len(schedule.Split(x.schedule))+1, schedule.Abbreviate(steps), next, cmp.Or(strings.Join(x.enabled(), " "), i18n.Text("none, because the run has ended")))
 	}
 	if !x.any(canStep) && x.view.LateRequests == 0 {
 		x.JudgeEnd(ttl)
@@ -122,7 +123,8 @@ func (x *execution) replay(steps string) (Position, error) {
 	}
 	at := Position{Report: verdict.Of(x.World), World: x.view, Expiries: x.expiriesUsed, Faults: x.faultsUsed}
 	if at.Verdict == verdict.Holds {
-		if at.Steps = x.enabled(); len(at.Steps) > 0 {
+		at.Steps = x.enabled()
+		if len(at.Steps) > 0 {
 			at.Verdict = verdict.Stopped
 		}
 	}
@@ -142,7 +144,7 @@ func replayViolation(t *testing.T, subject locks.Subject, bounds Bounds, schedul
 	replayer := NewReplayer(subject)
 	found, err := replayer.report(t, bounds, schedule+retrySuffix)
 	if err == nil && found.Verdict != verdict.Broken && subject.Counts {
-		return verdict.Report{Verdict: verdict.NotJudged, Reason: countsReason}
+		return verdict.Report{Verdict: verdict.NotJudged, Reason: i18n.Text(countsReason)}
 	}
 	if err != nil || found.Verdict != verdict.Broken {
 		t.Fatalf("%s violated a promise, but does not when it is replayed: the explorer has merged two different states", schedule)

@@ -41,7 +41,8 @@ func (t transition) forSearch() search.Transition[state] {
 // run executes the steps of a path, then its last step, and then unexplored steps until it comes to
 // a state without any, or to a violation.
 func (e *explorer) run(x *execution, item frontierItem) (r result) {
-	if r = e.followPath(x, item); !r.diverged {
+	r = e.followPath(x, item)
+	if !r.diverged {
 		e.exploreFrom(x, item, &r)
 	}
 	r.commands, r.cutShort = x.Trace().Commands(), x.cutShort

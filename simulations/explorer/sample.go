@@ -54,7 +54,8 @@ func Sample(t *testing.T, subject locks.Subject, bounds Bounds, goOn func(runs i
 			s.Report = shortest
 			return s
 		}
-		if s.Runs += len(runs); s.Steps == 1 { // the first runs only measure the length
+		s.Runs += len(runs)
+		if s.Steps == 1 { // the first runs only measure the length
 			s.Runs = 0
 			for _, run := range runs {
 				s.Steps = max(s.Steps, len(schedule.Split(run.Schedule)))
@@ -148,6 +149,6 @@ func (x *execution) highest(enabled []string, priority []int) int {
 func (s Sampled) DetectionProbability(depth, faults int) float64 {
 	steps := float64(s.Steps)
 	each := 1 / float64(s.bounds.Actors+1) / math.Pow(steps, float64(depth-1)) /
-		float64(s.bounds.Faults+1) / math.Pow(steps*float64(len(schedule.Faults)), float64(faults))
+		float64(s.bounds.Faults+1) / math.Pow(steps*float64(len(schedule.FaultLetters)), float64(faults))
 	return 1 - math.Pow(1-each, float64(s.Runs/MaxDepth))
 }

@@ -1,11 +1,12 @@
 package explorer
 
 import (
-	"fmt"
 	"regexp"
-	"slices"
 
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/world"
 )
 
 // Package internal/schedule defines the notation. The schedule of a lock has one kind of tick, and no failover.
@@ -17,7 +18,13 @@ var lockSchedule = regexp.MustCompile(`^([A-D][2-9]?[` + schedule.FaultLetters +
 type FaultStep = schedule.FaultStep
 
 // FaultSteps lists the faults in the order in which an exploration tries them.
-func FaultSteps() []FaultStep { return slices.Clone(schedule.Faults) }
+func FaultSteps() []FaultStep {
+	var steps []FaultStep
+	for _, f := range faults.AtSteps {
+		steps = append(steps, FaultStep{Letter: f.Letter, Fault: world.Fault(f.ID), Effect: i18n.Lookup(f.Effect)})
+	}
+	return steps
+}
 
 // ParseSchedule returns the steps of a schedule, or an error if the string is not a schedule.
 func ParseSchedule(text string) ([]string, error) {
@@ -26,7 +33,7 @@ func ParseSchedule(text string) ([]string, error) {
 
 func checkSchedule(text string) error {
 	if !lockSchedule.MatchString(text) {
-		return fmt.Errorf("%q is no schedule: it has steps like A, A2, Ac, B, t (simulations/docs/explorer.md)", schedule.Abbreviate(text))
+		return i18n.Errorf("%q is no schedule: it has steps like A, A2, Ac, B, t (simulations/docs/explorer.md)", schedule.Abbreviate(text))
 	}
 	return nil
 }

@@ -16,7 +16,6 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -69,7 +68,7 @@ const (
 func (g *Game) Play() End {
 	g.prepare()
 	if first := g.replay(g.current); first.end() != Left {
-		fmt.Fprint(g.Out, translate.Lines(first.Report.String()))
+		fmt.Fprint(g.Out, first.Report.String())
 		return NotJudged
 	}
 	if g.current == (state{}) {
@@ -77,7 +76,7 @@ func (g *Game) Play() End {
 	}
 	shown, answer := "", ""
 	for {
-		screen := translate.Lines(g.screen(g.current))
+		screen := g.screen(g.current)
 		switch {
 		case g.canClear():
 			fmt.Fprint(g.Out, "\x1b[2J\x1b[H"+screen+"\n")
@@ -86,7 +85,7 @@ func (g *Game) Play() End {
 		}
 		shown = screen
 		if answer != "" {
-			fmt.Fprint(g.Out, translate.Lines(answer)+"\n")
+			fmt.Fprint(g.Out, answer+"\n")
 		}
 		fmt.Fprint(g.Out, "> ")
 		line, err := g.readLine()

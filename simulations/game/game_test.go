@@ -19,10 +19,12 @@ import (
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/toy"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -65,7 +67,7 @@ func TestEveryLevelIsWonWithItsPar(t *testing.T) {
 		firstCommand := []string{}
 		if win := g.shortestWin(g.current); win.Verdict != verdict.Broken {
 			bounds := g.Bounds
-			bounds.OnlyFaults = faultLetters
+			bounds.OnlyFaults = faults.Immediate.Letters()
 			all := explorer.Explore(t, lock, bounds)
 			require.Equal(t, verdict.Holds, all.Verdict, "%s: the game says that it cannot be won", lock.Name)
 			require.Equal(t, all.Schedules, win.Schedules, "%s: all schedules were tried", lock.Name)
@@ -75,9 +77,9 @@ func TestEveryLevelIsWonWithItsPar(t *testing.T) {
 		}
 		win, bounds := g.shortestWin(g.current), g.bounds(g.current)
 		require.Equal(t, verdict.Broken, win.Verdict, lock.Name)
-		require.Contains(t, g.screen(g.current), fmt.Sprintf("par %d\n", len(stepsOf(win.Schedule))))
+		require.Contains(t, g.screen(g.current), fmt.Sprintf("par %d\n", len(schedule.Split(win.Schedule))))
 
-		end, oneByOne := play(newGame(t, level), append(firstCommand, strings.ToLower(strings.Join(stepsOf(win.Schedule), "\n")), "")...)
+		end, oneByOne := play(newGame(t, level), append(firstCommand, strings.ToLower(strings.Join(schedule.Split(win.Schedule), "\n")), "")...)
 		require.Equal(t, Won, end, "%s\n%s", lock.Name, oneByOne)
 		end, atOnce := play(newGame(t, level), append(firstCommand, win.Schedule, "")...)
 		require.Equal(t, Won, end, "%s\n%s", lock.Name, atOnce)
@@ -170,7 +172,7 @@ func (g *Game) followHints(name string) {
 		if _, undo, found := strings.Cut(hint, "Undo "); found { // "Undo 2 moves: uu"
 			g.handleCommand(undo[strings.LastIndexByte(undo, ' ')+1 : len(undo)-1])
 			continue
-		} else if hint == gameOver {
+		} else if hint == gameOver() {
 			g.handleCommand("u")
 			continue
 		}
@@ -183,10 +185,10 @@ func (g *Game) followHints(name string) {
 // Everything that the game prints fits into a terminal of 80 columns, and leaves no sentence in English if the output
 // is Chinese. Commands, promises and replies stay.
 func TestOutputInBothLanguages(t *testing.T) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	sentence := regexp.MustCompile(`[a-z]+ [a-z]+ [a-z]+`)
 	for _, language := range []string{"", "zh"} {
-		translate.Use(language)
+		i18n.Use(language)
 		for level, lock := range testedLevels() {
 			output := playEverything(t, level)
 			for line := range strings.Lines(output) {

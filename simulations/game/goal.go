@@ -7,9 +7,10 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -70,7 +71,7 @@ func (g *Game) shortestWin(s state) verdict.Report {
 	}
 	found := explorer.ExploreFewestSteps(g.T, g.Levels[s.level], g.bounds(s), s.moves, func(progress verdict.Report) bool {
 		if g.canClear() {
-			fmt.Fprint(g.Out, "\r\x1b[K"+translate.Text(fmt.Sprintf("Searching for a win: %s schedules tried …", drawing.Thousands(progress.Schedules))))
+			fmt.Fprint(g.Out, "\r\x1b[K"+i18n.Sprintf("Searching for a win: %s schedules tried …", drawing.Thousands(progress.Schedules)))
 		}
 		return progress.States < maxStates
 	})
@@ -85,7 +86,7 @@ func (g *Game) shortestWin(s state) verdict.Report {
 // par returns the fewest moves with which the player wins from the start; 0: no win is known.
 func (g *Game) par(s state) int {
 	if win := g.shortestWin(s.start()); win.Verdict == verdict.Broken {
-		return len(stepsOf(win.Schedule))
+		return len(schedule.Split(win.Schedule))
 	}
 	return 0
 }

@@ -1,11 +1,12 @@
 package game
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/schedule"
 )
 
 // maxLine is how much of an input line is used.
@@ -19,7 +20,8 @@ func (g *Game) readLine() (string, error) {
 		if err != nil {
 			return "", err
 		}
-		if line = append(line, part...); len(line) > maxLine {
+		line = append(line, part...)
+		if len(line) > maxLine {
 			line = line[:maxLine]
 		}
 		if !more {
@@ -45,7 +47,7 @@ func (g *Game) handleCommand(line string) (answer string, quit bool) {
 	g.hints = 0
 	switch line {
 	case "":
-		return "Type the letter of a move, then Enter.\n", false
+		return i18n.Text("Type the letter of a move, then Enter.") + "\n", false
 	case "q", "quit", "exit":
 		return "", true
 	case "?", "help":
@@ -61,12 +63,12 @@ func (g *Game) handleCommand(line string) (answer string, quit bool) {
 	case "p", "promise":
 		next := g.nextWinnable(g.current)
 		if next == g.current.goal {
-			return "No other promise can be broken here.\n", false
+			return i18n.Text("No other promise can be broken here.") + "\n", false
 		}
 		g.current = state{level: g.current.level, goal: next}
 	case "n", "next":
 		if g.current.level+1 == len(g.Levels) {
-			return "This is the last lock.\n", false
+			return i18n.Text("This is the last lock.") + "\n", false
 		}
 		g.current = g.begin(g.current.level + 1)
 	default:
@@ -76,8 +78,8 @@ func (g *Game) handleCommand(line string) (answer string, quit bool) {
 }
 
 func (g *Game) undo(n int) string {
-	if made := len(stepsOf(g.current.moves)); n > made {
-		return fmt.Sprintf("You can undo %s at this point.\n", countMoves(made))
+	if made := len(schedule.Split(g.current.moves)); n > made {
+		return i18n.Sprintf("You can undo %s at this point.", countMoves(made)) + "\n"
 	}
 	g.current = g.current.back(n)
 	return ""
@@ -85,20 +87,20 @@ func (g *Game) undo(n int) string {
 
 // move makes one or more moves, and stops before the first impossible one.
 func (g *Game) move(line string) string {
-	schedule := ""
+	moves := ""
 	for word := range strings.FieldsSeq(line) { // "a c" is two moves, and "ac" is a move with a crash
-		schedule += toSchedule(word)
+		moves += toSchedule(word)
 	}
-	steps, err := explorer.ParseSchedule(schedule)
+	steps, err := explorer.ParseSchedule(moves)
 	if err != nil {
-		return fmt.Sprintf("%.20q is not a move. Type the letter of a move, then Enter.\n", line)
+		return i18n.Sprintf("%.20q is not a move. Type the letter of a move, then Enter.", line) + "\n"
 	}
 	for _, step := range steps {
 		switch pos := g.replay(g.current); {
 		case pos.end() != Left:
-			return gameOver
+			return gameOver()
 		case !slices.Contains(pos.Steps, step):
-			return strings.ToLower(step) + " is not possible now.\n"
+			return i18n.Sprintf("%s is not possible now.", strings.ToLower(step)) + "\n"
 		}
 		g.current = g.current.then(step)
 	}

@@ -7,30 +7,17 @@ import (
 	"time"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
 )
 
-// faultLetters leaves out the explorer's delays. A player can break every lock of the lessons without them, and they
-// would nearly double the list of moves.
-const faultLetters = "ckqrs"
-
-// faults describe the letters.
-var faults = explorer.FaultSteps()
-
-// faultOf returns the fault that a step injects, if any.
-func faultOf(step string) (fault explorer.FaultStep, ok bool) {
-	i := slices.IndexFunc(faults, func(f explorer.FaultStep) bool { return strings.HasSuffix(step, f.Letter) })
-	if i < 0 {
-		return fault, false
-	}
-	return faults[i], true
-}
-
-func hasFault(step string) bool {
-	_, ok := faultOf(step)
-	return ok
+// faultOf returns the fault that a step injects; ok is false if it has none.
+func faultOf(step string) (fault faults.Fault, ok bool) {
+	_, _, id := schedule.ParseStep(step)
+	return faults.Of(id), id != faults.None
 }
 
 // listMoves lists the possible moves, and why the other ones are impossible.
@@ -45,18 +32,22 @@ func (g *Game) listMoves(s state) string {
 	}
 	for _, a := range pos.World.Actors {
 		if !canMove(a.Name) {
-			impossible += fmt.Sprintf("  -  %s: %s\n", a.Name, whyBlocked(a))
+			impossible += impossibleMove(a.Name, whyBlocked(a))
 		}
 	}
 	if !canMove(tick) {
-		impossible += "  -  time: " + whyNoTick(pos) + "\n"
+		impossible += impossibleMove(i18n.TextIn("move", "time"), whyNoTick(pos))
 	}
 	if len(pos.Steps) > len(steps) {
-		possible += "  f  a fault: a crash, a lost request, a lost reply, or a pause\n"
+		possible += "  f  " + i18n.Sprintf("a fault: %s", list(faults.Immediate.Nouns(), i18n.Text(", or "))) + "\n"
 	} else if g.bounds(s).Faults > 0 {
-		impossible += "  -  a fault: " + whyNoFault(pos) + "\n"
+		impossible += impossibleMove(i18n.Text("a fault"), whyNoFault(pos))
 	}
 	return possible + impossible
+}
+
+func impossibleMove(move, reason string) string {
+	return "  -  " + move + i18n.TextIn("label", ": ") + reason + "\n"
 }
 
 // describeMove returns what a step would do. It replays the moves with that step.
@@ -65,67 +56,67 @@ func (g *Game) describeMove(s state, step string) string {
 	return Describe(step, after.Trace[min(len(before.Trace), len(after.Trace)):], after.World.Now-before.World.Now)
 }
 
-// Describe returns what a step does, from the events that it causes and the time that it takes.
+// Describe returns what a step does, in the language of the output, from the events that it causes and the time that it takes.
 func Describe(step string, events trace.Trace, takes time.Duration) string {
 	for _, e := range events {
 		switch {
 		case step == tick && e.Kind == trace.LeaseEnded:
-			return "the lease ends"
+			return i18n.Text("the lease ends")
 		case step == tick || e.Actor != step[:1]:
 		case e.Kind == trace.Carried || e.Kind == trace.Sent:
 			return e.Actor + ": " + drawing.WithKey(e)
 		case e.Kind == trace.Accepted || e.Kind == trace.Refused:
-			return e.Actor + ": write to the protected resource"
+			return i18n.Sprintf("%s: write to the protected resource", e.Actor)
 		case e.Kind == trace.WentOn:
-			return e.Actor + ": resume"
+			return i18n.Sprintf("%s: resume", e.Actor)
 		}
 	}
 	if step == tick {
-		return "time passes: " + trace.Seconds(takes)
+		return i18n.Sprintf("time passes: %s", trace.Seconds(takes))
 	}
-	return step[:1] + ": continue, and send nothing"
+	return i18n.Sprintf("%s: continue, and send nothing", step[:1])
 }
 
 // whyBlocked returns why a process has no step.
 func whyBlocked(a world.ProcessView) string {
 	switch {
 	case a.Dead:
-		return "it has crashed"
+		return i18n.Text("it has crashed")
 	case a.Stopped:
-		return "it is paused until another move has been made"
+		return i18n.Text("it is paused until another move has been made")
 	case a.Waits:
-		return "it waits for the lock"
+		return i18n.Text("it waits for the lock")
 	case a.Calls:
-		return "it waits"
+		return i18n.Text("it waits")
 	}
-	return "it has finished"
+	return i18n.Text("it has finished")
 }
 
 // whyNoTick returns why time cannot pass.
 func whyNoTick(pos position) string {
 	switch {
 	case pos.World.Owner == nil:
-		return "no process holds the lock, so no lease can end"
+		return i18n.Text("no process holds the lock, so no lease can end")
 	case pos.World.LeaseEnd == 0:
-		return "the lock has no TTL, so it never expires"
+		return i18n.Text("the lock has no TTL, so it never expires")
 	case pos.Expiries > 0:
-		return plural(pos.Expiries, "the only expiry has been used", "all %d expiries have been used")
+		return plural(pos.Expiries, i18n.Mark("the only expiry has been used"), i18n.Mark("all %d expiries have been used"))
 	}
-	return "no lease can expire in this game"
+	return i18n.Text("no lease can expire in this game")
 }
 
 // whyNoFault returns why no fault is possible.
 func whyNoFault(pos position) string {
 	if pos.Faults > 0 {
-		return plural(pos.Faults, "the only one has been used", "all %d have been used")
+		return plural(pos.Faults, i18n.Mark("the only one has been used"), i18n.Mark("all %d have been used"))
 	}
-	return "no process can take a step with one"
+	return i18n.Text("no process can take a step with one")
 }
 
 // listFaults lists the moves at which each fault is possible.
 func (g *Game) listFaults(s state) string {
 	text := ""
-	for _, f := range faults {
+	for _, f := range faults.Immediate {
 		var moves []string
 		for _, step := range g.replay(s).Steps {
 			if strings.HasSuffix(step, f.Letter) {
@@ -134,21 +125,21 @@ func (g *Game) listFaults(s state) string {
 		}
 		if moves != nil {
 			slices.Sort(moves)
-			text += fmt.Sprintf("  %s  %s\n", strings.Join(moves, " "), f.Effect)
+			text += fmt.Sprintf("  %s  %s\n", strings.Join(moves, " "), i18n.Lookup(f.Effect))
 		}
 	}
 	if text == "" {
-		return "No fault is possible now.\n"
+		return i18n.Text("No fault is possible now.") + "\n"
 	}
-	return "A fault happens at a move. Type both letters:\n\n" + text
+	return i18n.Text("A fault happens at a move. Type both letters:") + "\n\n" + text
 }
 
-func countMoves(n int) string { return plural(n, "1 move", "%d moves") }
+func countMoves(n int) string { return plural(n, i18n.Mark("1 move"), i18n.Mark("%d moves")) }
 
-// plural returns one if n is 1, and formats many with n if it is not.
+// plural returns one if n is 1, and formats many with n if it is not. Both are from i18n.Mark.
 func plural(n int, one, many string) string {
 	if n == 1 {
-		return one
+		return i18n.Lookup(one)
 	}
-	return fmt.Sprintf(many, n)
+	return fmt.Sprintf(i18n.Lookup(many), n)
 }

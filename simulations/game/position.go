@@ -6,6 +6,8 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
@@ -23,11 +25,6 @@ const maxMoves = 60
 // tick is the step that lets time pass.
 const tick = "t"
 
-func stepsOf(schedule string) []string {
-	steps, _ := explorer.ParseSchedule(schedule)
-	return steps
-}
-
 // start returns the state before the first move.
 func (s state) start() state {
 	s.moves = ""
@@ -42,7 +39,7 @@ func (s state) then(step string) state {
 
 // back returns the state before the last n moves.
 func (s state) back(n int) state {
-	steps := stepsOf(s.moves)
+	steps := schedule.Split(s.moves)
 	s.moves = strings.Join(steps[:len(steps)-n], "")
 	return s
 }
@@ -60,13 +57,14 @@ func (g *Game) replay(s state) position {
 	if s.moves != "" {
 		before = g.replay(s.back(1)).Trace
 	}
-	pos := position{moves: len(stepsOf(s.moves))}
+	pos := position{moves: len(schedule.Split(s.moves))}
 	for range maxReplays {
 		result, err := g.replayers[s.level].Position(g.T, g.bounds(s), s.moves)
 		if err != nil {
 			result.Verdict, result.Reason = verdict.NotJudged, err.Error()
 		}
-		if pos.Position = result; err == nil && hasPrefix(result.Trace, before) {
+		pos.Position = result
+		if err == nil && hasPrefix(result.Trace, before) {
 			break
 		}
 	}
@@ -85,7 +83,7 @@ func hasPrefix(tr, prefix trace.Trace) bool {
 // bounds returns the bounds of the game, with the goal of a state.
 func (g *Game) bounds(s state) explorer.Bounds {
 	bounds := g.Bounds
-	bounds.OnlyFaults = faultLetters
+	bounds.OnlyFaults = faults.Immediate.Letters()
 	bounds.Check = g.goals(s.level)[s.goal]
 	return bounds
 }
@@ -109,5 +107,5 @@ func (p position) end() End {
 
 // stepsWithoutFault returns the possible steps without a fault, in alphabetical order.
 func (p position) stepsWithoutFault() []string {
-	return slices.DeleteFunc(slices.Sorted(slices.Values(p.Steps)), hasFault)
+	return slices.DeleteFunc(slices.Sorted(slices.Values(p.Steps)), schedule.HasFault)
 }

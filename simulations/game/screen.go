@@ -6,15 +6,15 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
 const columns = 78
 
-// wrap breaks a paragraph into lines, in the language of the output.
-func wrap(paragraph string) string { return drawing.Fill(columns, translate.Lines(paragraph)) }
+// wrap breaks a paragraph into lines.
+func wrap(paragraph string) string { return drawing.Fill(columns, paragraph) }
 
 // screen returns everything that the player sees in a state.
 func (g *Game) screen(s state) string {
@@ -27,7 +27,7 @@ func (g *Game) screen(s state) string {
 	} else {
 		text += "\n" + g.outcome(s)
 	}
-	return text + "\nh hint  u undo  r restart  p another promise  n next level  ? help  q quit\n"
+	return text + "\n" + i18n.Text("h hint  u undo  r restart  p another promise  n next level  ? help  q quit") + "\n"
 }
 
 func (p position) processes() (names []string) {
@@ -39,29 +39,44 @@ func (p position) processes() (names []string) {
 
 // header returns the level, the number of moves, and the goal. Before the first move it explains the game.
 func (g *Game) header(s state) string {
-	pos, name, goal, par := g.replay(s), g.Levels[s.level].Name, g.goals(s.level)[s.goal], g.par(s)
+	pos, name, par := g.replay(s), g.Levels[s.level].Name, g.par(s)
 	count := countMoves(pos.moves)
 	if par > 0 {
-		count += fmt.Sprintf(", par %d", par)
+		count = i18n.Sprintf("%s, par %d", count, par)
 	}
-	count = translate.Text(count)
 	text := drawing.Pad(columns-drawing.Width(count), name+" ") + count + "\n"
-	promise := string(goal[0]) + ": " + translate.Text(goal[0].Meaning())
-	if len(goal) > 1 {
-		promise = "one of " + list(g.goalNames(s), "or") + "; ? explains them."
-	}
 	if pos.moves > 0 {
-		return text + wrap("Break "+promise)
+		return text + wrap(g.describeGoal(s))
 	}
-	text += "\n" + wrap(fmt.Sprintf("The processes %s use this lock. You choose which of them takes the next step, and you win "+
-		"when the lock breaks %s Type the letter of a move, then Enter.", list(pos.processes(), "and"), promise))
+	text += "\n" + wrap(g.introduction(s))
 	switch kept := g.shortestWin(state{level: s.level}); {
 	case par == 0:
 		text += "\n" + g.noWin(s)
 	case s.goal > 0 && kept.Verdict == verdict.Holds:
-		text += "\n" + wrap(fmt.Sprintf("This lock keeps its own promises in all %s schedules: %s.", drawing.Thousands(kept.Schedules), list(g.goalNames(state{level: s.level}), "and")))
+		text += "\n" + wrap(i18n.Sprintf("This lock keeps its own promises in all %s schedules: %s.", drawing.Thousands(kept.Schedules), list(g.goalNames(state{level: s.level}), i18n.TextIn("names", " and "))))
 	}
 	return text
+}
+
+// describeGoal says which promises the player tries to break.
+func (g *Game) describeGoal(s state) string {
+	goal := g.goals(s.level)[s.goal]
+	if len(goal) > 1 {
+		return i18n.Sprintf("Break one of %s; ? explains them.", list(g.goalNames(s), i18n.TextIn("one of", " or ")))
+	}
+	return i18n.Sprintf("Break %s: %s", goal[0], goal[0].Meaning())
+}
+
+// introduction explains the game and its goal.
+func (g *Game) introduction(s state) string {
+	goal, processes := g.goals(s.level)[s.goal], list(g.replay(s).processes(), i18n.TextIn("names", " and "))
+	if len(goal) > 1 {
+		return i18n.Sprintf("The processes %s use this lock. You choose which of them takes the next step, and you win "+
+			"when the lock breaks one of %s; ? explains them. Type the letter of a move, then Enter.",
+			processes, list(g.goalNames(s), i18n.TextIn("one of", " or ")))
+	}
+	return i18n.Sprintf("The processes %s use this lock. You choose which of them takes the next step, and you win "+
+		"when the lock breaks %s: %s Type the letter of a move, then Enter.", processes, goal[0], goal[0].Meaning())
 }
 
 // outcome says how the game has ended.
@@ -69,23 +84,22 @@ func (g *Game) outcome(s state) string {
 	pos := g.replay(s)
 	switch pos.end() {
 	case AllDone:
-		return "All processes have finished, and no promise was broken. u undoes a move.\n"
+		return i18n.Text("All processes have finished, and no promise was broken. u undoes a move.") + "\n"
 	case Stuck:
-		return "No process can move, and no promise was broken. u undoes a move.\n"
+		return i18n.Text("No process can move, and no promise was broken. u undoes a move.") + "\n"
 	case TooLong:
-		return fmt.Sprintf("The run ends after %s, and no promise was broken. u undoes a move.\n", countMoves(pos.moves))
+		return i18n.Sprintf("The run ends after %s, and no promise was broken. u undoes a move.", countMoves(pos.moves)) + "\n"
 	case NotJudged:
 		return pos.Report.String()
 	}
-	text := wrap(pos.Violation.String()) + "BROKEN  You have won in " + countMoves(pos.moves)
+	text := i18n.Sprintf("You have won in %s.", countMoves(pos.moves))
 	if par := g.par(s); 0 < par && par < pos.moves {
-		text += fmt.Sprintf("; %d are enough", par)
+		text = i18n.Sprintf("You have won in %s; %d are enough.", countMoves(pos.moves), par)
 	}
-	text += "."
 	if s.level+1 < len(g.Levels) {
-		text += " n starts the next lock."
+		text += i18n.Text(" n starts the next lock.")
 	}
-	return text + "\n\n" + g.describeReplay(s)
+	return wrap(pos.Violation.String()) + i18n.Lookup(string(verdict.Broken)) + "  " + text + "\n\n" + g.describeReplay(s)
 }
 
 // describeReplay says how to repeat the run that has won.
@@ -107,20 +121,20 @@ func (g *Game) describeReplay(s state) string {
 // help explains the commands, the bounds and the promises.
 func (g *Game) help(s state) string {
 	bounds := g.bounds(s)
-	text := `  a    A takes its next step; aab makes three moves
-  ac   a step of A with a fault: it crashes; f lists the faults
-  t    time passes until a lease ends, or until a process can take a step
-  uuu  undoes three moves, also after the end
-  par  the smallest number of moves that wins
-
-`
-	text += wrap(fmt.Sprintf("This game allows %s. For more, start it with EXPIRIES=2, FAULTS=2 or ACTORS=3.", bounds)) + "\n"
+	text := indent(strings.Join([]string{
+		i18n.Text("a    A takes its next step; aab makes three moves"),
+		i18n.Text("ac   a step of A with a fault: it crashes; f lists the faults"),
+		i18n.Text("t    time passes until a lease ends, or until a process can take a step"),
+		i18n.Text("uuu  undoes three moves, also after the end"),
+		i18n.Text("par  the smallest number of moves that wins"),
+	}, "\n")) + "\n\n"
+	text += wrap(i18n.Sprintf("This game allows %s. For more, start it with EXPIRIES=2, FAULTS=2 or ACTORS=3.", bounds)) + "\n"
 	for _, promise := range bounds.Check {
 		meaning := promise.Meaning()
 		if promise == judge.NoOrphan && g.onlyCrashes(s) {
-			meaning = judge.CrashHalf
+			meaning = i18n.Lookup(judge.CrashHalf)
 		}
-		text += wrap("- " + string(promise) + ": " + translate.Text(meaning))
+		text += wrap("- " + string(promise) + i18n.TextIn("label", ": ") + meaning)
 	}
 	return text
 }
@@ -135,12 +149,9 @@ func (g *Game) goalNames(s state) []string {
 	return judge.Names(g.bounds(s).Check, false)
 }
 
-// list joins words in the language of the output: "A, B and C". conjunction is the English word between the last two.
-func list(words []string, conjunction string) string {
-	text, comma, last := "", ", ", " "+conjunction+" "
-	if translate.Chinese() {
-		comma, last = "、", " 和 "
-	}
+// list joins words: "A, B and C". last is the text between the last two.
+func list(words []string, last string) string {
+	text, comma := "", i18n.TextIn("enumeration", ", ")
 	for i, word := range words {
 		switch {
 		case i > 0 && i == len(words)-1:

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
@@ -64,8 +65,8 @@ func (i Invariant) Meaning() string {
 
 // MeaningIn is the part of Meaning that a run tests. The second half of NoOrphan needs a command without a reply.
 func (i Invariant) MeaningIn(run trace.Trace) string {
-	unanswered := []trace.Kind{trace.Lost, trace.ReplyLost, trace.Resent, trace.Delayed, trace.TimedOut}
-	if i == NoOrphan && !slices.ContainsFunc(unanswered, run.Has) {
+	unanswered := func(e trace.Event) bool { return faults.EventOf(e.Kind).Unanswered }
+	if i == NoOrphan && !slices.ContainsFunc(run, unanswered) {
 		return i18n.Text(CrashHalf)
 	}
 	return i.Meaning()

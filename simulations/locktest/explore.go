@@ -1,7 +1,6 @@
 package locktest
 
 import (
-	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -9,7 +8,8 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/schedule"
 )
 
 // Explore calls test once for every interleaving of its processes' steps, within the bounds of the options. The steps
@@ -22,7 +22,7 @@ import (
 // try every run.
 func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	t.Helper()
-	translate.Use(os.Getenv("LAB_LANG"))
+	i18n.Use(os.Getenv("LAB_LANG"))
 	call := newCall(t)
 	s := settings{Bounds: appcheck.DefaultBounds(), schedule: call.requestedSchedule()}
 	for _, option := range options {
@@ -34,25 +34,25 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	runs := drawing.Thousands(result.Runs)
 	switch {
 	case err != nil:
-		t.Fatal(say(cannotExplore, err))
+		t.Fatal(i18n.Sprintf(cannotExplore, err))
 	case result.Failure != "":
 		t.Fatal(describeFailure(result, call))
 	case result.Stopped && s.Preemptions > 2:
-		t.Fatal(say(needsPreemptions, runs, drawing.Thousands(s.MaxSteps)))
+		t.Fatal(i18n.Sprintf(needsPreemptions, runs, drawing.Thousands(s.MaxSteps)))
 	case result.Stopped:
-		t.Fatal(say(needsSteps, runs, drawing.Thousands(s.MaxSteps)))
+		t.Fatal(i18n.Sprintf(needsSteps, runs, drawing.Thousands(s.MaxSteps)))
 	case s.schedule != "":
-		t.Log(say(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
+		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
 	default:
-		t.Log(say(passes, runs, result.Processes, s.Bounds))
+		t.Log(i18n.Sprintf(passes, runs, result.Processes, s.Bounds))
 		if s.Expiries > 0 && !result.Expired {
-			t.Log(say(noExpiry))
+			t.Log(i18n.Text(noExpiry))
 		}
 		if result.Ambiguous {
-			t.Log(say(equalSteps))
+			t.Log(i18n.Text(equalSteps))
 		}
 		if result.Random {
-			t.Log(say(randomSelect))
+			t.Log(i18n.Text(randomSelect))
 		}
 	}
 }
@@ -78,8 +78,6 @@ const (
 	repeatRun        = "Repeat this run:"
 )
 
-func say(format string, args ...any) string { return translate.Text(fmt.Sprintf(format, args...)) }
-
 // logColumns is what go test leaves of a terminal with 80 columns.
 const logColumns = 72
 
@@ -88,9 +86,9 @@ var ownFrames = regexp.MustCompile(`(?m)^[ \t]+.*(/simulations/(internal/\w+/[a-
 
 func describeFailure(result appcheck.Result, call call) string {
 	message := strings.Trim(ownFrames.ReplaceAllString(result.Failure, ""), "\n")
-	text := say(runFails) + "\n" + message + "\n\n" + drawing.Rows(result.Trace, logColumns) + "\n"
-	if strings.HasSuffix(result.Schedule, "+") {
-		text += drawing.Fill(logColumns, say(failsSometimes))
+	text := i18n.Text(runFails) + "\n" + message + "\n\n" + drawing.Rows(result.Trace, logColumns) + "\n"
+	if strings.HasSuffix(result.Schedule, schedule.RetrySuffix) {
+		text += drawing.Fill(logColumns, i18n.Text(failsSometimes))
 	}
-	return text + say(repeatRun) + "\n" + call.replayCommand(result.Schedule)
+	return text + i18n.Text(repeatRun) + "\n" + call.replayCommand(result.Schedule)
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
 )
 
 // Option changes what Explore tries.
@@ -23,23 +24,23 @@ type Fault uint
 
 const (
 	// Crash stops a process for ever: before a step, or after Redis has executed its command.
-	Crash = Fault(appcheck.Crash)
+	Crash = Fault(faults.KindCrash)
 	// LostRequest makes a command fail that Redis has not executed.
-	LostRequest = Fault(appcheck.LostRequest)
+	LostRequest = Fault(faults.KindLostRequest)
 	// LostReply makes a command fail that Redis has executed.
-	LostReply = Fault(appcheck.LostReply)
+	LostReply = Fault(faults.KindLostReply)
 	// Pause delays a process between the execution of its command and the reply. Only an expiry makes a pause long.
-	Pause = Fault(appcheck.Pause)
+	Pause = Fault(faults.KindPause)
 	// Failover makes Redis lose one or more of the latest writes of the processes.
-	Failover = Fault(appcheck.Failover)
+	Failover = Fault(faults.KindFailover)
 	// LateRequest makes a command fail, and Redis executes it at any later step.
-	LateRequest = Fault(appcheck.LateRequest)
+	LateRequest = Fault(faults.KindLateRequest)
 	// ReadTimeout is LostReply, but the command fails only after the read timeout of go-redis, five seconds.
-	ReadTimeout = Fault(appcheck.ReadTimeout)
+	ReadTimeout = Fault(faults.KindReadTimeout)
 	// SlowReply delays a reply by four seconds, while the other goroutines of the process run.
-	SlowReply = Fault(appcheck.SlowReply)
+	SlowReply = Fault(faults.KindSlowReply)
 	// LateSubscription makes the subscriptions of a process take effect 10ms after Subscribe has returned.
-	LateSubscription = Fault(appcheck.LateSubscription)
+	LateSubscription = Fault(faults.KindLateSubscription)
 )
 
 // Faults sets how many faults a run can have, and of which kinds. The default is 0. Without kinds, Crash, LostRequest,
@@ -51,7 +52,7 @@ func Faults(n int, kinds ...Fault) Option {
 			s.Kinds = 0
 		}
 		for _, kind := range kinds {
-			s.Kinds |= appcheck.Kinds(kind)
+			s.Kinds |= faults.Kinds(kind)
 		}
 	}}
 }

@@ -64,11 +64,13 @@ func (a *Actor) Unlock() {
 func (a *Actor) Use(ttl time.Duration) {
 	ttl = a.world.clock.argument(ttl)
 	a.process.StartCall("Use", func(t *sim.RunToken) {
-		if _ = a.tryLock(t, ttl); a.holder.Inside {
+		_ = a.tryLock(t, ttl)
+		if a.holder.Inside {
 			_ = a.unlock(t, a.ctx)
 		}
 		if _, waits := a.lock.(locks.Waiter); waits {
-			if _ = a.waitLock(t, ttl, a.world.clock.leaseOf(ttl)); a.holder.Inside {
+			_ = a.waitLock(t, ttl, a.world.clock.leaseOf(ttl))
+			if a.holder.Inside {
 				_ = a.unlock(t, a.ctx)
 			}
 		}

@@ -21,7 +21,8 @@ func (a *Actor) loopDelay(sent time.Duration) (delay time.Duration) {
 	if sent != a.burst.last {
 		a.burst.replies = 0
 	}
-	if a.burst.replies++; a.burst.replies > maxBurst*len(a.process.Clients) {
+	a.burst.replies++
+	if a.burst.replies > maxBurst*len(a.process.Clients) {
 		delay = slowReply
 	}
 	a.burst.last = a.world.now() + a.process.Delay() + delay

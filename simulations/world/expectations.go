@@ -56,7 +56,8 @@ func (w *World) MustExpire(a *Actor) { w.judge.MustExpire(&a.holder, w.clock.Sca
 // comes back, or if the process still sends commands during the second lease.
 func (w *World) MustRest(a *Actor) {
 	for range 10 {
-		if w.Advance(TTL / 10); w.judge.Owner() != nil {
+		w.Advance(TTL / 10)
+		if w.judge.Owner() != nil {
 			w.Advance(TTL + 2*time.Second) // to see whether the key stays
 			w.judge.CameBack(&a.holder)
 			return
@@ -64,7 +65,8 @@ func (w *World) MustRest(a *Actor) {
 	}
 	w.Advance(time.Second)
 	sent := w.Trace().Commands()
-	if w.Advance(TTL); w.Trace().Commands() > sent {
+	w.Advance(TTL)
+	if w.Trace().Commands() > sent {
 		w.judge.StillSends(&a.holder)
 	}
 }

@@ -3,6 +3,7 @@ package world
 import (
 	"time"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/trace"
 )
@@ -24,19 +25,23 @@ func (o observer) Record(p *sim.Process, e trace.Event) {
 	case trace.WentOn:
 		h.Stopped, a.pausedUntil = false, o.now()
 		o.judge.Resumed(h)
-	case trace.Lost:
-		h.LostOne = true
-	case trace.Delayed:
-		h.LostOne, h.Delayed = true, true
-	case trace.ReplyDelayed:
-		h.Delayed = true
-	case trace.TimedOut, trace.ReplyArrived: // go-redis does not interrupt a command, so the lock can react only now
-		h.Delayed, a.sentLate = true, o.now()
-		o.judge.Resumed(h)
-	case trace.ReplyLost:
-		h.Delayed = h.Delayed || !p.Disconnected() // a client notices a broken connection at once
 	}
+	o.excuse(a, faults.EventOf(e.Kind).Excuses)
 	o.judge.Record(h, e)
+}
+
+// excuse tells the judge what the lock of an actor cannot prevent after a fault.
+func (o observer) excuse(a *Actor, excuses faults.Excuses) {
+	if excuses.Has(faults.KeyLeft) {
+		a.holder.LostOne = true
+	}
+	if excuses.Has(faults.EarlyLoss) && !a.process.Disconnected() { // a client notices a broken connection at once
+		a.holder.Delayed = true
+	}
+	if excuses.Has(faults.LateReturn) {
+		a.sentLate = o.now()
+		o.judge.Resumed(&a.holder)
+	}
 }
 
 func (o observer) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
@@ -82,10 +87,10 @@ func (o observer) AwaitsReply(p *sim.Process) func() {
 	return func() { h.GaveBack = gaveBack } // the lock learns what this command did
 }
 
-func (o observer) CrashesAtStep(p *sim.Process, fault Fault) {
+func (o observer) CrashesAtStep(p *sim.Process, fault faults.ID) {
 	h := &o.actorOf(p).holder
 	mayBeWoken := h.Waits && p.StepsTaken() > 1 // not before its first command
-	if mayBeWoken && (fault == Crash || o.judge.Owner() == nil) {
+	if mayBeWoken && (fault == faults.Crash || o.judge.Owner() == nil) {
 		o.judge.WakeUpLost(h)
 	}
 }

@@ -3,6 +3,7 @@ package world
 import (
 	"time"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -25,7 +26,7 @@ func (w *World) ByStep(program func(*Process)) *Steps {
 // process has not begun, this starts its program as well. If it is paused, it only resumes. taken is false if
 // there is no such step, as for a lock that sends nothing.
 func (s *Steps) Take(actor, nth int, fault Fault) (taken bool) {
-	return s.actors[actor].process.Take(nth, fault)
+	return s.actors[actor].process.Take(nth, faults.ID(fault))
 }
 
 // DeliverLate has Redis execute the nth of the requests that their clients have given up (View.LateRequests), from 0.

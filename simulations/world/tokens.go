@@ -105,7 +105,7 @@ func (w *World) timeOf(value string) (at time.Duration, ok bool) {
 		return 0, false
 	}
 	for _, t := range []time.Time{time.Unix(n, 0), time.UnixMilli(n), time.UnixMicro(n), time.Unix(0, n)} {
-		if at = t.Sub(w.start); at.Abs() < time.Hour {
+		if at := t.Sub(w.start); at.Abs() < time.Hour {
 			return at, true
 		}
 	}

@@ -1,42 +1,23 @@
 package appcheck
 
 import (
-	"errors"
-	"fmt"
 	"strings"
 	"time"
 
-	"redislocklab/simulations/internal/sim"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Kinds is a set of kinds of faults.
-type Kinds uint
+type Kinds = faults.Kinds
 
-// The kinds of faults.
+// The kinds that the situations of the shop use.
 const (
-	Crash Kinds = 1 << iota
-	LostRequest
-	LostReply
-	Pause
-	Failover
-	LateRequest
-	ReadTimeout
-	SlowReply
-	LateSubscription
-
-	allKinds = LateSubscription<<1 - 1
+	Crash       = faults.KindCrash
+	LostRequest = faults.KindLostRequest
+	LostReply   = faults.KindLostReply
+	Failover    = faults.KindFailover
 )
-
-var kindNames = []string{
-	"crash", "lost request", "lost reply", "pause", "failover of Redis",
-	"late request", "read timeout", "slow reply", "late subscription",
-}
-
-var kindOf = map[sim.Fault]Kinds{
-	sim.Crash: Crash, sim.CrashAfter: Crash, sim.LoseRequest: LostRequest, sim.LoseReply: LostReply, sim.PauseAfter: Pause,
-	sim.LateRequest: LateRequest, sim.TimeOut: ReadTimeout, sim.SlowReply: SlowReply, sim.LateSubscription: LateSubscription,
-}
 
 // Unlimited is a number of preemptions that no run reaches.
 const Unlimited = 1 << 30
@@ -54,46 +35,40 @@ type Bounds struct {
 
 // DefaultBounds returns the bounds of a test without options.
 func DefaultBounds() Bounds {
-	return Bounds{Expiries: 1, Kinds: Crash | LostRequest | LostReply | Pause, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
+	const kinds = faults.KindCrash | faults.KindLostRequest | faults.KindLostReply | faults.KindPause
+	return Bounds{Expiries: 1, Kinds: kinds, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
 }
 
 func (b Bounds) check() error {
 	switch {
 	case b.Expiries < 0 || b.Faults < 0 || b.Preemptions < 0:
-		return errors.New(negativeBound)
+		return i18n.Errorf(negativeBound)
 	case b.TimeLimit <= 0 || b.MaxSteps <= 0:
-		return errors.New(missingLimit)
-	case b.Kinds == 0 || b.Kinds&^allKinds != 0:
-		return errors.New(unknownKind)
+		return i18n.Errorf(missingLimit)
+	case b.Kinds == 0 || b.Kinds&^faults.AllKinds != 0:
+		var options []string
+		for _, kind := range faults.AllKinds.Members() {
+			options = append(options, kind.Option)
+		}
+		return i18n.Errorf(unknownKind, strings.Join(options, i18n.TextIn("enumeration", ", ")))
 	}
 	return nil
 }
 
 // String says what an exploration tries, in the language of the output: "up to 1 expiry, no fault".
 func (b Bounds) String() string {
-	comma := translate.Text(", ")
-	text := upTo(b.Expiries, "expiry", "expiries") + comma + upTo(b.Faults, "fault", "faults")
+	comma := i18n.TextIn("clauses", ", ")
+	text := i18n.Count(b.Expiries, i18n.Mark("no expiry"), i18n.Mark("up to 1 expiry"), i18n.Mark("up to %d expiries")) +
+		comma + i18n.Count(b.Faults, i18n.Mark("no fault"), i18n.Mark("up to 1 fault"), i18n.Mark("up to %d faults"))
 	if b.Faults > 0 {
 		var names []string
-		for i, name := range kindNames {
-			if b.Kinds&(1<<i) != 0 {
-				names = append(names, translate.Text(name))
-			}
+		for _, kind := range b.Kinds.Members() {
+			names = append(names, i18n.Lookup(kind.Name))
 		}
 		text += " (" + strings.Join(names, comma) + ")"
 	}
 	if b.Preemptions < Unlimited {
-		text += comma + upTo(b.Preemptions, "preemption", "preemptions")
+		text += comma + i18n.Count(b.Preemptions, i18n.Mark("no preemption"), i18n.Mark("up to 1 preemption"), i18n.Mark("up to %d preemptions"))
 	}
 	return text
-}
-
-func upTo(n int, one, many string) string {
-	switch n {
-	case 0:
-		return translate.Text("no " + one)
-	case 1:
-		return translate.Text("up to 1 " + one)
-	}
-	return translate.Text(fmt.Sprintf("up to %d %s", n, many))
 }

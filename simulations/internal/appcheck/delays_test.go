@@ -7,6 +7,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/faults"
 )
 
 // Each program is correct with the default kinds of faults, and fails with one delay.
@@ -27,10 +29,10 @@ func TestEachDelayFindsABugOfItsOwn(t *testing.T) {
 		schedule string
 		program  func(*Run)
 	}{
-		{LateRequest, "AlAx", overwritesItsOwnValue},
-		{ReadTimeout, "Ao", slowCommand},
-		{SlowReply, "Az", slowCommand},
-		{LateSubscription, "Au", missesItsOwnMessage},
+		{faults.KindLateRequest, "AlAx", overwritesItsOwnValue},
+		{faults.KindReadTimeout, "Ao", slowCommand},
+		{faults.KindSlowReply, "Az", slowCommand},
+		{faults.KindLateSubscription, "Au", missesItsOwnMessage},
 	} {
 		require.Empty(t, explore(t, test.program, within(0, DefaultBounds().Kinds)).Schedule, test.schedule)
 		require.Equal(t, test.schedule, explore(t, test.program, within(0, test.kind)).Schedule)

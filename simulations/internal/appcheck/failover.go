@@ -1,16 +1,16 @@
 package appcheck
 
 import (
-	"fmt"
-
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 )
 
 // replicate takes a step. If it changes Redis and a failover is still possible, it keeps the data from before: that is
 // what a replica has that lags behind by this write.
 func (x *execution) replicate(step func()) {
-	if !x.mayInject(Failover) {
+	if !x.mayInject(faults.KindFailover) {
 		step()
 		return
 	}
@@ -24,9 +24,9 @@ func (x *execution) replicate(step func()) {
 // failOver replaces the server by a replica that lacks the last writes.
 func (x *execution) failOver(lost int) {
 	x.faults++
-	description := lostOneWrite
+	description := i18n.Text(lostOneWrite)
 	if lost > 1 {
-		description = fmt.Sprintf(lostWrites, lost)
+		description = i18n.Sprintf(lostWrites, lost)
 	}
 	x.recorder.Record(nil, trace.Event{Kind: trace.FailedOver, Call: description})
 

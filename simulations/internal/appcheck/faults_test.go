@@ -9,20 +9,22 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/faults"
 )
 
 // Each outcome is the counter in Redis, and what the process has seen.
 func TestOutcomesOfEachKind(t *testing.T) {
 	const healthy = "2: ok ok deferred"
 	for kinds, want := range map[Kinds][]string{
-		Crash:       {healthy, ":", "1:", "1: ok", "2: ok", "2: ok ok"},
-		LostRequest: {healthy, "1: error ok deferred", "1: ok error deferred"},
-		LostReply:   {healthy, "2: error ok deferred", "2: ok error deferred"},
-		Pause:       {healthy},
-		LateRequest: {healthy, "2: error ok deferred", "2: ok error deferred"},
-		ReadTimeout: {healthy, "2: error ok deferred", "2: ok error deferred"},
-		SlowReply:   {healthy},
-		Failover:    {healthy, "1: ok ok deferred", ": ok ok deferred"},
+		faults.KindCrash:       {healthy, ":", "1:", "1: ok", "2: ok", "2: ok ok"},
+		faults.KindLostRequest: {healthy, "1: error ok deferred", "1: ok error deferred"},
+		faults.KindLostReply:   {healthy, "2: error ok deferred", "2: ok error deferred"},
+		faults.KindPause:       {healthy},
+		faults.KindLateRequest: {healthy, "2: error ok deferred", "2: ok error deferred"},
+		faults.KindReadTimeout: {healthy, "2: error ok deferred", "2: ok error deferred"},
+		faults.KindSlowReply:   {healthy},
+		faults.KindFailover:    {healthy, "1: ok ok deferred", ": ok ok deferred"},
 	} {
 		outcomes := map[string]bool{}
 		explore(t, func(run *Run) {
@@ -54,7 +56,7 @@ func TestCrashSkipsDeferredUnlock(t *testing.T) {
 		if run.Redis().Exists(context.Background(), "lock:{ticket}").Val() == 1 {
 			run.Fail("still locked")
 		}
-	}, within(0, Crash))
+	}, within(0, faults.KindCrash))
 	require.Equal(t, "Ak", result.Schedule)
 }
 
@@ -83,7 +85,7 @@ func TestFailoverEndsAWatch(t *testing.T) {
 				run.Fail("the client has not reconnected")
 			}
 		})(run)
-	}, within(0, Failover)).Failure)
+	}, within(0, faults.KindFailover)).Failure)
 }
 
 func TestCrashedProcessAssertsNothing(t *testing.T) {
@@ -96,7 +98,7 @@ func TestCrashedProcessAssertsNothing(t *testing.T) {
 				run.Fail(err.Error())
 			}
 		})(run)
-	}, within(0, Crash)).Failure)
+	}, within(0, faults.KindCrash)).Failure)
 }
 
 // Only a pause lets a lease end between a command and its reply.
@@ -110,7 +112,7 @@ func TestPauseDelaysTheReply(t *testing.T) {
 		})(run)
 	}
 	require.Empty(t, explore(t, program, within(1, 0)).Failure)
-	require.Equal(t, "AstA", explore(t, program, within(1, Pause)).Schedule)
+	require.Equal(t, "AstA", explore(t, program, within(1, faults.KindPause)).Schedule)
 }
 
 func TestTimelineOfAFaultHasNoRandomToken(t *testing.T) {

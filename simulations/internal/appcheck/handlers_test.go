@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/faults"
 	lua "redislocklab/stage3_lua"
 	renewal "redislocklab/stage5_renewal"
 )
@@ -164,7 +165,7 @@ func timeline(r Result) string { return drawing.Rows(r.Trace, 100) }
 
 func TestHandlers(t *testing.T) {
 	for _, h := range handlers {
-		for i, bounds := range []Bounds{within(0, 0), within(1, 0), within(0, Failover)} {
+		for i, bounds := range []Bounds{within(0, 0), within(1, 0), within(0, faults.KindFailover)} {
 			t.Run(h.name+"/"+bounds.String(), func(t *testing.T) {
 				result := explore(t, lastTicket(2, h.buy), bounds)
 				require.Equal(t, h.fails[i], result.Failure != "", timeline(result))

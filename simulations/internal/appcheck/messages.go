@@ -4,7 +4,7 @@ package appcheck
 const (
 	negativeBound   = "the options Expiries, Faults and Preemptions must not be negative"
 	missingLimit    = "the options TimeLimit and MaxSteps must be positive"
-	unknownKind     = "the kinds of faults are Crash, LostRequest, LostReply, Pause and Failover"
+	unknownKind     = "the kinds of faults are %s"
 	wrongCalls      = "the test must call run.Process one to four times, and then run.Wait once"
 	notRepeatable   = "the same schedule does not lead to the same run; likely causes are random delays or TTLs, the order of a map, and data that outlives a run"
 	contendedMutex  = "a goroutine waits for a sync.Mutex at %s, which is held during a step or a sleep; call Step before Lock, and share no mutex between processes otherwise"
@@ -18,7 +18,7 @@ const (
 	unknownCommand  = "the embedded Redis does not support %s"
 	leaksGoroutines = "more than %d runs have left goroutines behind, which fills the memory; end them when the context of their process ends"
 	blockedTest     = "the test is blocked for ever at %s; the processes run only during run.Wait"
-	noSchedule      = "%s is no schedule: it has steps like A, A2, Ac, B, t and f"
+	noSchedule      = "%q is no schedule: it has steps like A, A2, Ac, B, t and f"
 	notEnabled      = "the schedule does not fit this test: its step %d, %s, is not possible there, as expected after a change of the code"
 )
 

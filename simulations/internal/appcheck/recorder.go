@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
 	"redislocklab/simulations/trace"
@@ -70,7 +71,7 @@ func (r *recorder) NameScript(sha, name string) {
 	}
 }
 
-func (r *recorder) Endless() { r.x.refuse(busyLoop) }
+func (r *recorder) Endless() { r.x.refuse(i18n.Errorf(busyLoop)) }
 
 // setResult sets the result of the last call of Step in a process.
 func (r *recorder) setResult(process, result string) {

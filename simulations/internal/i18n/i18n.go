@@ -49,6 +49,17 @@ func Sprintf(format string, args ...any) string {
 	return fmt.Sprintf(Lookup(format), args...)
 }
 
+// Count returns the message of Mark that fits a number. none is for 0 and less, and many is a format for the number.
+func Count(n int, none, one, many string) string {
+	switch {
+	case n <= 0:
+		return Lookup(none)
+	case n == 1:
+		return Lookup(one)
+	}
+	return fmt.Sprintf(Lookup(many), n)
+}
+
 // Errorf is fmt.Errorf with a translated format.
 func Errorf(format string, args ...any) error {
 	if !Chinese() {
@@ -67,13 +78,18 @@ func (e Error) Error() string { return Lookup(string(e)) }
 // message when it is printed.
 func Mark(message string) string { return message }
 
-// Lookup returns a message of Mark in the language of the output. Any other text stays as it is.
+// MarkIn is Mark for a message that has a context, as in TextIn. Only Lookup makes its result readable.
+func MarkIn(context, message string) string { return inContext(context, message) }
+
+// Lookup returns a message of Mark or MarkIn in the language of the output. Any other text stays as it is.
 func Lookup(marked string) string {
-	if !Chinese() {
-		return marked
+	if Chinese() {
+		if translation, found := Catalogue()[marked]; found {
+			return translation
+		}
 	}
-	if translation, found := Catalogue()[marked]; found {
-		return translation
+	if _, message, found := strings.Cut(marked, inContext("", "")); found {
+		return message
 	}
 	return marked
 }

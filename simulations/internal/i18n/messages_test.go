@@ -56,14 +56,14 @@ func messageArguments(files []*ast.File) (arguments []ast.Expr) {
 				continue
 			}
 			function, ok := call.Fun.(*ast.SelectorExpr)
-			if !ok || !slices.Contains([]string{"Text", "TextIn", "Sprintf", "Errorf", "Error", "Mark"}, function.Sel.Name) {
+			if !ok || !slices.Contains([]string{"Text", "TextIn", "Sprintf", "Errorf", "Error", "Mark", "MarkIn"}, function.Sel.Name) {
 				continue
 			}
 			if name, ok := function.X.(*ast.Ident); !ok || name.Name != "i18n" {
 				continue
 			}
 			argument := call.Args[0]
-			if function.Sel.Name == "TextIn" {
+			if strings.HasSuffix(function.Sel.Name, "In") {
 				separator := &ast.BasicLit{Value: strconv.Quote(inContext("", ""))}
 				argument = &ast.BinaryExpr{X: &ast.BinaryExpr{X: argument, Y: separator}, Y: call.Args[1]}
 			}

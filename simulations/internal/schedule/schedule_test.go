@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/internal/faults"
 )
 
 func TestSplit(t *testing.T) {
@@ -16,16 +16,25 @@ func TestSplit(t *testing.T) {
 }
 
 func TestParseStepReadsWhatStepWrites(t *testing.T) {
-	for _, f := range append([]FaultStep{{Fault: sim.NoFault}}, Faults...) {
+	for _, f := range append(faults.List{{ID: faults.None}}, faults.AtSteps...) {
 		for want := range 12 {
 			step := Step("C", want) + f.Letter
 			process, nth, fault := ParseStep(step)
-			require.Equal(t, []any{2, want, f.Fault}, []any{process, nth, fault}, step)
-			require.Equal(t, f.Fault != sim.NoFault, HasFault(step), step)
+			require.Equal(t, []any{2, want, f.ID}, []any{process, nth, fault}, step)
+			require.Equal(t, f.ID != faults.None, HasFault(step), step)
 		}
 	}
 	require.False(t, HasFault(Tick))
 	require.False(t, HasFault(Failover))
+}
+
+func TestEachLetterHasOneMeaning(t *testing.T) {
+	letters := FaultLetters + Tick + Wait + Failover + Arrival
+	for _, f := range faults.AtSteps {
+		require.Regexp(t, `^[a-z]$`, f.Letter)
+		require.Equal(t, 1, strings.Count(letters, f.Letter), f.Letter)
+		require.NotContains(t, "abd", f.Letter, "the game reads it as a process")
+	}
 }
 
 func TestAbbreviateCountsCharacters(t *testing.T) {

@@ -13,7 +13,8 @@ func (p *Process) isDistinctCommand(s *Step) bool {
 	if p.distinct == nil || !s.IsCommand {
 		return false
 	}
-	if p.distinct[s.Point+" "+s.FirstArg] = true; len(p.distinct) < p.rt.FaultStep {
+	p.distinct[s.Point+" "+s.FirstArg] = true
+	if len(p.distinct) < p.rt.FaultStep {
 		return false
 	}
 	p.distinct, p.rt.FaultInjected = nil, true

@@ -4,27 +4,12 @@ import (
 	"strings"
 	"time"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/trace"
 )
 
-// Fault happens to a process at one of its commands.
+// Fault is the type that users know as world.Fault. Its values are those of faults.ID, which the lab uses itself.
 type Fault int
-
-const (
-	NoFault     Fault = iota
-	Pause             // the process is paused before it sends the command
-	Crash             // the process crashes before it sends the command
-	CrashAfter        // the process crashes after the execution
-	LoseRequest       // the command is not executed, and the client times out
-	LoseReply         // the command is executed, and the client times out
-	PauseAfter        // the command is executed, and the process is paused before it receives the reply
-	Resend            // the command is executed, the connection breaks, and the client sends it again
-
-	LateRequest      // the client gets an error, and Redis executes the command at Runtime.DeliverLate
-	TimeOut          // the command is executed, and the client notices the lost reply after its read timeout
-	SlowReply        // the command is executed, and the reply arrives shortly before the read timeout
-	LateSubscription // from now on, the subscriptions of the process take effect late
-)
 
 // network is the connection between a process and all its servers. It stays the same until the driver
 // changes it.
@@ -36,7 +21,7 @@ type network struct {
 }
 
 // PlanFault injects a fault at step Runtime.FaultStep of the next call.
-func (p *Process) PlanFault(fault Fault) { p.call.fault = fault }
+func (p *Process) PlanFault(fault faults.ID) { p.call.fault = fault }
 
 // Disconnected reports whether the process has a client of its own, in another language, which did not send a command
 // again after the fault Resend.
@@ -44,19 +29,19 @@ func (p *Process) Disconnected() bool { return p.disconnectedFrom != "" }
 
 // faultAt returns the fault to inject at the nth step of the current call, from 1. If a step cannot have the fault,
 // because Redis does not know its script, the next step has it.
-func (p *Process) faultAt(nth int) Fault {
+func (p *Process) faultAt(nth int) faults.ID {
 	if nth < p.rt.FaultStep {
-		return NoFault
+		return faults.None
 	}
 	return p.call.fault
 }
 
 // takeFault reports whether the fault to inject is this one. It is then injected, and not again.
-func (p *Process) takeFault(planned, fault Fault) bool {
+func (p *Process) takeFault(planned, fault faults.ID) bool {
 	if planned != fault {
 		return false
 	}
-	p.call.fault = NoFault
+	p.call.fault = faults.None
 	p.rt.FaultInjected = true
 	return true
 }
@@ -110,7 +95,7 @@ func (p *Process) mayResume(s *Step) bool {
 		return true // its goroutine ends, or the server has the command
 	}
 	due := s.Point == p.pauseBefore || p.pauseBefore == "del" && strings.HasPrefix(s.Point, "eval")
-	if !p.paused && (due || p.isDistinctCommand(s) || s.Schedulable && p.takeFault(p.faultAt(p.call.steps+1), Pause)) {
+	if !p.paused && (due || p.isDistinctCommand(s) || s.Schedulable && p.takeFault(p.faultAt(p.call.steps+1), faults.Pause)) {
 		p.pauseBefore, p.paused = "", true
 		p.Record(trace.Event{Kind: trace.Stopped, Command: p.rt.TraceCommandHead(s.Point, s.FirstArg)})
 	}

@@ -1,9 +1,11 @@
 package sim_test
 
 import (
-	"go/ast"
-	"go/parser"
-	"go/token"
+	"cmp"
+	"flag"
+	"fmt"
+	"os"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -12,155 +14,56 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/trace"
 )
 
-// phase is what a part of a run records, and the state of Redis at its end.
-type phase struct {
-	events      kinds
-	counter     string // how often Redis has executed INCR; "": never
-	subscribers int
-}
-
-type kinds = []trace.Kind
-
-// outcome is what INCR returns to the process, and when.
-type outcome struct {
-	reply int64
-	err   error
-	at    time.Duration
-}
+var update = flag.Bool("update", false, "write testdata/faults.golden instead of comparing with it")
 
 // recovery is when a paused process resumes, and a late request arrives.
 const recovery = time.Minute
 
-// In each row, a process subscribes to a channel and then sends INCR, which has the fault.
-var faults = map[string]struct {
-	fault   sim.Fault
-	atOnce  phase    // before any time passes
-	later   phase    // up to and including the recovery
-	returns *outcome // nil: never
-}{
-	"NoFault": {
-		fault:   sim.NoFault,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Carried}, "1", 1},
-		later:   phase{nil, "1", 1},
-		returns: &outcome{reply: 1},
-	},
-	"Pause": {
-		fault:   sim.Pause,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Stopped}, "", 1},
-		later:   phase{kinds{trace.WentOn, trace.Carried}, "1", 1},
-		returns: &outcome{reply: 1, at: recovery},
-	},
-	"Crash": {
-		fault:  sim.Crash,
-		atOnce: phase{kinds{trace.Subscribed, trace.Crashed}, "", 0},
-		later:  phase{nil, "", 0},
-	},
-	"CrashAfter": {
-		fault:  sim.CrashAfter,
-		atOnce: phase{kinds{trace.Subscribed, trace.Carried, trace.Crashed}, "1", 0},
-		later:  phase{nil, "1", 0},
-	},
-	"LoseRequest": {
-		fault:   sim.LoseRequest,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Lost}, "", 1},
-		later:   phase{nil, "", 1},
-		returns: &outcome{err: sim.ErrNoReply},
-	},
-	"LoseReply": {
-		fault:   sim.LoseReply,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Carried, trace.ReplyLost}, "1", 1},
-		later:   phase{nil, "1", 1},
-		returns: &outcome{err: sim.ErrNoReply},
-	},
-	"PauseAfter": {
-		fault:   sim.PauseAfter,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Carried, trace.Stopped}, "1", 1},
-		later:   phase{kinds{trace.WentOn}, "1", 1},
-		returns: &outcome{reply: 1, at: recovery},
-	},
-	"Resend": {
-		fault:   sim.Resend,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Carried, trace.Resent, trace.Carried}, "2", 1},
-		later:   phase{nil, "2", 1},
-		returns: &outcome{reply: 2},
-	},
-	"LateRequest": {
-		fault:   sim.LateRequest,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Delayed}, "", 1},
-		later:   phase{kinds{trace.ArrivedLate, trace.Carried}, "1", 1},
-		returns: &outcome{err: sim.ErrNoReply},
-	},
-	"TimeOut": {
-		fault:   sim.TimeOut,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Carried, trace.ReplyLost}, "1", 1},
-		later:   phase{kinds{trace.TimedOut}, "1", 1},
-		returns: &outcome{err: sim.ErrNoReply, at: sim.DefaultReadTimeout},
-	},
-	"SlowReply": {
-		fault:   sim.SlowReply,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Carried, trace.ReplyDelayed}, "1", 1},
-		later:   phase{kinds{trace.ReplyArrived}, "1", 1},
-		returns: &outcome{reply: 1, at: sim.DefaultReadTimeout - time.Second},
-	},
-	"LateSubscription": {
-		fault:   sim.LateSubscription,
-		atOnce:  phase{kinds{trace.Subscribed, trace.Carried}, "1", 0},
-		later:   phase{kinds{trace.Subscribed}, "1", 1},
-		returns: &outcome{reply: 1},
-	},
-}
-
+// The golden file is a table of each fault and the events that it must record. In each row, a process subscribes to a
+// channel and then sends INCR, which has the fault.
 func TestFaults(t *testing.T) {
-	for name, want := range faults {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				r := newRun(t)
-				defer r.Close()
-
-				r.inject(t, want.fault)
-				require.Equal(t, want.atOnce, r.endPhase(), "at once")
-
-				r.RunClock(recovery)
-				if r.process.Paused() {
-					r.process.Resume()
-				}
-				if r.LateRequests() > 0 {
-					r.DeliverLate(0)
-				}
-				require.Equal(t, want.later, r.endPhase(), "later")
-				require.Equal(t, want.returns, r.returned)
-			})
-		})
+	const file = "testdata/faults.golden"
+	table := describeFault(t, faults.Fault{Effect: "no fault"})
+	for _, f := range faults.All {
+		if f.ID != faults.Failover { // it happens to a server, and package appcheck injects it
+			table += "\n" + describeFault(t, f)
+		}
 	}
+	if *update {
+		require.NoError(t, os.WriteFile(file, []byte(table), 0o644))
+	}
+	want, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Equal(t, strings.ReplaceAll(string(want), "\r\n", "\n"), table, "go test -update accepts the change")
 }
 
-// Go cannot list the constants of a type, so this test reads their declaration.
-func TestEveryFaultHasARow(t *testing.T) {
-	file, err := parser.ParseFile(token.NewFileSet(), "faults.go", nil, 0)
-	require.NoError(t, err)
-	var declared []string
-	for _, decl := range file.Decls {
-		group, ok := decl.(*ast.GenDecl)
-		if !ok || group.Tok != token.CONST {
-			continue
+// describeFault returns what a run records before any time passes, and up to the recovery, and what INCR returns.
+func describeFault(t *testing.T, f faults.Fault) (row string) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRun(t)
+		defer r.Close()
+
+		r.inject(t, f.ID)
+		row = f.Effect + "\n  at once: " + r.endPhase()
+
+		r.RunClock(recovery)
+		if r.process.Paused() {
+			r.process.Resume()
 		}
-		typ, ok := group.Specs[0].(*ast.ValueSpec).Type.(*ast.Ident)
-		if !ok || typ.Name != "Fault" {
-			continue
+		if r.LateRequests() > 0 {
+			r.DeliverLate(0)
 		}
-		for _, spec := range group.Specs {
-			declared = append(declared, spec.(*ast.ValueSpec).Names[0].Name)
+		row += "  later:   " + r.endPhase() + "  returns: " + cmp.Or(r.returned, "never") + "\n"
+		for _, e := range f.Events {
+			require.Contains(t, r.events, e.Kind, "%s: the list has an event that is not recorded", f.Effect)
 		}
-	}
-	var rows []string
-	for name := range faults {
-		rows = append(rows, name)
-	}
-	require.ElementsMatch(t, declared, rows, "each constant of type Fault needs a row in the table faults")
+	})
+	return row
 }
 
 // run is one process and one server. It is also the Driver and the Observer of its runtime.
@@ -169,9 +72,10 @@ type run struct {
 	sim.NoMonitor
 	server    *embedded.Server
 	process   *sim.Process
-	automatic bool  // commands are sent without a call of Take
-	events    kinds // of the current phase
-	returned  *outcome
+	automatic bool // commands are sent without a call of Take
+	events    []trace.Kind
+	phase     int    // the index of the first event of the current phase
+	returned  string // what INCR has returned, and when
 }
 
 func newRun(t *testing.T) *run {
@@ -185,8 +89,8 @@ func newRun(t *testing.T) *run {
 }
 
 // inject runs the program with the fault, until it ends or waits.
-func (r *run) inject(t *testing.T, fault sim.Fault) {
-	if fault == sim.Pause { // Take does not have it: its driver pauses a process by choosing another one
+func (r *run) inject(t *testing.T, fault faults.ID) {
+	if fault == faults.Pause { // Take does not have it: its driver pauses a process by choosing another one
 		r.automatic, r.FaultStep = true, 1
 		r.process.PlanFault(fault)
 		r.process.StartCall("program", r.program)
@@ -201,14 +105,15 @@ func (r *run) program(running *sim.RunToken) {
 	client.Subscribe(ctx, "channel") // it ends with the client
 	running.Yield("subscribed")      // the runtime records a subscription at the next yield point
 	reply, err := client.Incr(ctx, "counter").Result()
-	r.returned = &outcome{reply, err, r.Now()}
+	r.returned = fmt.Sprintf("%d, %v, at %v", reply, err, r.Now())
 }
 
-func (r *run) endPhase() phase {
-	counter, _ := r.server.Get("counter") // "" if there is no such key
-	ended := phase{r.events, counter, r.server.PubSubNumSub("channel")["channel"]}
-	r.events = nil
-	return ended
+// endPhase describes the events since the last call, and the state of Redis.
+func (r *run) endPhase() string {
+	executions, _ := r.server.Get("counter") // "" if there is no such key
+	events, subscribers := r.events[r.phase:], r.server.PubSubNumSub("channel")["channel"]
+	r.phase = len(r.events)
+	return fmt.Sprintf("%q, executions: %s, subscribers: %d\n", events, cmp.Or(executions, "0"), subscribers)
 }
 
 func (r *run) AutoResume(s *sim.Step) bool                        { return r.automatic || !s.Schedulable }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/faults"
 )
 
 // observation is something that a process has done or received. All of them together decide what it does
@@ -74,7 +76,7 @@ func (p *Process) History(byServer bool) string {
 	rt := p.rt
 	var text strings.Builder
 	now := rt.Now()
-	if p.plannedFault != NoFault {
+	if p.plannedFault != faults.None {
 		fmt.Fprintln(&text, "fault", p.plannedFault)
 	}
 	history := p.history

@@ -10,6 +10,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/trace"
 )
 
@@ -35,7 +36,7 @@ func MayBeLate(command string) bool {
 // the request is only lost, because no other connection could execute it.
 func (r *roundTrip) delayRequest(ctx context.Context) bool {
 	p := r.process
-	if r.fault != LateRequest || r.needsScriptText(ctx) || !p.takeFault(r.fault, LateRequest) {
+	if r.fault != faults.LateRequest || r.needsScriptText(ctx) || !p.takeFault(r.fault, faults.LateRequest) {
 		return false
 	}
 	if p.watching || slices.ContainsFunc(r.cmds, blocks) || !MayBeLate(r.cmd.Name()) {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/trace"
 )
 
@@ -71,7 +72,7 @@ type Monitor interface {
 	// reply to the first execution.
 	AwaitsReply(*Process) (replied func())
 	// CrashesAtStep reports that the fault Crash or CrashAfter is about to be injected.
-	CrashesAtStep(*Process, Fault)
+	CrashesAtStep(*Process, faults.ID)
 	// Ended reports that a process has crashed, or that the run has ended it.
 	Ended(*Process)
 }
@@ -79,10 +80,10 @@ type Monitor interface {
 // NoMonitor is a Monitor that does nothing.
 type NoMonitor struct{}
 
-func (NoMonitor) Idle()                         {}
-func (NoMonitor) Observe()                      {}
-func (NoMonitor) NextExpiry() time.Duration     { return 0 }
-func (NoMonitor) Departs(*Process, *Step)       {}
-func (NoMonitor) AwaitsReply(*Process) func()   { return func() {} }
-func (NoMonitor) CrashesAtStep(*Process, Fault) {}
-func (NoMonitor) Ended(*Process)                {}
+func (NoMonitor) Idle()                             {}
+func (NoMonitor) Observe()                          {}
+func (NoMonitor) NextExpiry() time.Duration         { return 0 }
+func (NoMonitor) Departs(*Process, *Step)           {}
+func (NoMonitor) AwaitsReply(*Process) func()       { return func() {} }
+func (NoMonitor) CrashesAtStep(*Process, faults.ID) {}
+func (NoMonitor) Ended(*Process)                    {}

@@ -8,6 +8,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/trace"
 )
 
@@ -33,7 +34,7 @@ type Process struct {
 	network          network
 	pauseBefore      string       // see PauseBefore
 	executing        atomic.Int32 // commands of the process that are in Redis now
-	plannedFault     Fault        // of a command that is in Redis, perhaps blocked
+	plannedFault     faults.ID    // of a command that is in Redis, perhaps blocked
 	pipelining       bool         // a pipeline is being executed
 	watching         bool         // between WATCH and EXEC or UNWATCH
 	watches          []watch      // since then, without those whose keys have been written
@@ -54,9 +55,9 @@ type Process struct {
 
 // call is a function that the process runs. It runs one at a time.
 type call struct {
-	name  string // "": it has returned
-	steps int    // schedulable steps that were resumed since it began
-	fault Fault  // injected at step Runtime.FaultStep of this call, or of the next one if none runs
+	name  string    // "": it has returned
+	steps int       // schedulable steps that were resumed since it began
+	fault faults.ID // injected at step Runtime.FaultStep of this call, or of the next one if none runs
 }
 
 // Return is the yield point at which the code under test has returned to its caller.
@@ -107,7 +108,7 @@ func (p *Process) StartCall(name string, run func(*RunToken)) {
 	p.calls <- func() {
 		defer func() {
 			p.rt.mu.Lock()
-			p.call.name, p.call.fault = "", NoFault
+			p.call.name, p.call.fault = "", faults.None
 			p.rt.mu.Unlock()
 			t.Release()
 		}()

@@ -1,5 +1,7 @@
 package sim
 
+import "redislocklab/simulations/internal/faults"
+
 // StartProgram makes a program the call of the process. It does not run before Begin or Take.
 func (p *Process) StartProgram(program func(*RunToken)) {
 	p.StartCall("its program", func(t *RunToken) {
@@ -20,12 +22,12 @@ func (p *Process) Begin() {
 }
 
 // Prepare is for the faults that affect a program from its start. It does nothing if the program has begun.
-func (p *Process) Prepare(fault Fault) {
+func (p *Process) Prepare(fault faults.ID) {
 	switch {
 	case p.Began():
-	case fault == LateRequest:
+	case fault == faults.LateRequest:
 		p.startsLate = true
-	case fault == LateSubscription:
+	case fault == faults.LateSubscription:
 		p.delaySubscriptions()
 	}
 }
@@ -35,7 +37,7 @@ func (p *Process) StartsLate() bool { return p.startsLate }
 
 // Take resumes the process at the nth of its SchedulableSteps, from 0, with a fault at this step. If the process has
 // not begun, this starts its program as well. If it is paused, it only resumes. taken is false if there is no such step.
-func (p *Process) Take(nth int, fault Fault) (taken bool) {
+func (p *Process) Take(nth int, fault faults.ID) (taken bool) {
 	if p.paused {
 		p.Resume()
 		return true
@@ -44,16 +46,16 @@ func (p *Process) Take(nth int, fault Fault) (taken bool) {
 	p.Begin()
 	rt, steps := p.rt, p.SchedulableSteps()
 	if len(steps) <= nth {
-		return fault == LateSubscription // the process may wait for the confirmation
+		return fault == faults.LateSubscription // the process may wait for the confirmation
 	}
 	rt.FaultStep = p.call.steps + 1
 	switch fault {
-	case NoFault, LateSubscription:
-	case Crash:
-		rt.Observer.CrashesAtStep(p, Crash)
+	case faults.None, faults.LateSubscription:
+	case faults.Crash:
+		rt.Observer.CrashesAtStep(p, faults.Crash)
 		p.Kill()
 		return true
-	case LoseRequest:
+	case faults.LoseRequest:
 		p.LoseRequest()
 	default:
 		p.PlanFault(fault)
@@ -61,7 +63,7 @@ func (p *Process) Take(nth int, fault Fault) (taken bool) {
 	rt.resume(steps[nth])
 	rt.RunUntilBlocked()
 	rt.recordWatchedWrites()
-	p.PlanFault(NoFault)
+	p.PlanFault(faults.None)
 	return true
 }
 

@@ -1,0 +1,126 @@
+// Package faults lists what can go wrong in a run. A fault is one value in All, with its letter, its words, the steps
+// at which it applies, and its effect on a verdict. Package sim injects it.
+//
+// list.go has the faults, and fault.go explains their fields.
+package faults
+
+import (
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
+)
+
+// ID identifies a fault. Users can see the values, so a new one goes to the end.
+type ID int
+
+const (
+	None ID = iota
+	Pause
+	Crash
+	CrashAfter
+	LoseRequest
+	LoseReply
+	PauseAfter
+	Resend
+	LateRequest
+	TimeOut
+	SlowReply
+	LateSubscription
+	Failover
+)
+
+// Kinds is a set of kinds of faults. Users can see the values, so a new one goes to the end.
+type Kinds uint
+
+const (
+	KindCrash Kinds = 1 << iota
+	KindLostRequest
+	KindLostReply
+	KindPause
+	KindFailover
+	KindLateRequest
+	KindReadTimeout
+	KindSlowReply
+	KindLateSubscription
+)
+
+var (
+	crash = Kind{KindCrash, "Crash", i18n.Mark("crash"), i18n.MarkIn("fault", "a crash")}
+	delay = i18n.MarkIn("fault", "a delay")
+)
+
+// All has the faults in the order in which an exploration tries them. Callers must not change it.
+var All = []Fault{
+	{
+		ID: Pause, Effect: i18n.Mark("the process is paused before it sends the command"),
+		Events: []Event{
+			{Kind: trace.Stopped, Words: i18n.Mark("paused"), Waits: true},
+			{Kind: trace.WentOn, Words: i18n.Mark("resumes"), Waits: true},
+		},
+	},
+	{
+		ID: Crash, Letter: "c", Effect: i18n.Mark("the process crashes before it sends the command"),
+		Kind:   crash,
+		Where:  AnyStep,
+		Events: []Event{{Kind: trace.Crashed, Words: i18n.Mark("crashes")}},
+	},
+	{
+		ID: CrashAfter, Letter: "k", Effect: i18n.Mark("Redis executes it, and then the process crashes"),
+		Kind: crash,
+	},
+	{
+		ID: LoseRequest, Letter: "q", Effect: i18n.Mark("the request is lost"),
+		Kind:   Kind{KindLostRequest, "LostRequest", i18n.Mark("lost request"), i18n.MarkIn("fault", "a lost request")},
+		Events: []Event{{Kind: trace.Lost, Result: i18n.Mark("no reply"), Unanswered: true, Excuses: KeyLeft}},
+	},
+	{
+		ID: LoseReply, Letter: "r", Effect: i18n.Mark("Redis executes it, but the reply is lost"),
+		Kind: Kind{KindLostReply, "LostReply", i18n.Mark("lost reply"), i18n.MarkIn("fault", "a lost reply")},
+		Events: []Event{
+			{Kind: trace.ReplyLost, Words: i18n.Mark("reply lost"), Waits: true, Unanswered: true, Excuses: EarlyLoss},
+		},
+	},
+	{
+		ID: PauseAfter, Letter: "s", Effect: i18n.Mark("Redis executes it, and then the process is paused"),
+		Kind: Kind{KindPause, "Pause", i18n.Mark("pause"), i18n.MarkIn("fault", "a pause")},
+	},
+	{
+		ID: Resend, Effect: i18n.Mark("Redis executes it, the connection breaks, and the client sends it again"),
+		Events: []Event{{Kind: trace.Resent, Words: i18n.Mark("reply lost, resent"), Waits: true, Unanswered: true}},
+	},
+	{
+		ID: Failover, Effect: i18n.Mark("Redis loses its latest writes"),
+		Kind: Kind{Bit: KindFailover, Option: "Failover", Name: i18n.Mark("failover of Redis")},
+	},
+	{
+		ID: LateRequest, Letter: "l", Effect: i18n.Mark("the client gives up, and Redis executes the request later"),
+		Kind:  Kind{KindLateRequest, "LateRequest", i18n.Mark("late request"), delay},
+		Where: LastingCommand, Delay: true,
+		Events: []Event{
+			{Kind: trace.Delayed, Result: i18n.Mark("delayed"), Unanswered: true, Excuses: KeyLeft | EarlyLoss},
+			{Kind: trace.ArrivedLate, Words: i18n.Mark("late request arrives")},
+		},
+	},
+	{
+		ID: TimeOut, Letter: "o",
+		Effect: i18n.Mark("Redis executes it, and the client waits for the lost reply until its read timeout"),
+		Kind:   Kind{KindReadTimeout, "ReadTimeout", i18n.Mark("read timeout"), delay},
+		Delay:  true,
+		Events: []Event{
+			{Kind: trace.TimedOut, Words: i18n.Mark("read timeout"), Waits: true, Unanswered: true, Excuses: EarlyLoss | LateReturn},
+		},
+	},
+	{
+		ID: SlowReply, Letter: "z", Effect: i18n.Mark("Redis executes it, but the reply is slow"),
+		Kind:  Kind{KindSlowReply, "SlowReply", i18n.Mark("slow reply"), delay},
+		Delay: true,
+		Events: []Event{
+			{Kind: trace.ReplyDelayed, Words: i18n.Mark("reply delayed"), Waits: true, Excuses: EarlyLoss},
+			{Kind: trace.ReplyArrived, Words: i18n.Mark("reply arrives"), Waits: true, Excuses: EarlyLoss | LateReturn},
+		},
+	},
+	{
+		ID: LateSubscription, Letter: "u", Effect: i18n.Mark("the subscriptions of the process take effect late"),
+		Kind:  Kind{KindLateSubscription, "LateSubscription", i18n.Mark("late subscription"), delay},
+		Where: FirstStep, Delay: true,
+	},
+}
