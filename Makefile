@@ -384,5 +384,4 @@ check-postgres-tests:
 	@echo 'go test in $(POSTGRES)'
 	@command -v redis-server > /dev/null || echo '$(NO_SERVER)' >&2
 	@command -v postgres > /dev/null || ls /usr/lib/postgresql/*/bin/postgres > /dev/null 2>&1 || echo '$(NO_POSTGRES)' >&2
-	@cd $(POSTGRES) && go test -vet=off -tags exercises -overlay testdata/starters.json -skip TestAnswers -count=1 -parallel 8 -timeout 20m ./...
-	@cd $(POSTGRES) && go test -vet=off -tags exercises -overlay testdata/answers.json -run TestAnswers -count=1 .
+	@cd $(POSTGRES) && go test -vet=off -count=1 -parallel 8 -timeout 20m ./...

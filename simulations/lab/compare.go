@@ -2,7 +2,6 @@ package lab
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -13,8 +12,8 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/excerpt"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -43,41 +42,33 @@ func (l *Lab) compare(args arguments) error {
 			return err
 		}
 		if change := excerpt.WithContext(excerpt.Diff(excerpt.Lines(before), excerpt.Lines(after)), 2); change != nil {
-			diff += fmt.Sprintf("--- %s: %s\n+++ %s\n", translate.Text("yours"), name, translate.Text(answerName(e))) + strings.Join(change, "")
+			diff += fmt.Sprintf("--- %s: %s\n+++ %s\n", i18n.Text("yours"), name, answerName(e)) + strings.Join(change, "")
 		}
 	}
-	if diff == "" && inShop(e) {
-		return l.print(handlerSame + "\n")
-	}
 	if diff == "" {
-		return l.print("Your lock is the same as the answer, except for comments.\n" + l.pointToStage(e))
+		return l.print(i18n.Lookup(kindOf(e).same) + "\n" + l.pointToStage(e))
 	}
-	quality, err := l.compareQuality(e, files)
+	quality, err := l.compareQuality(e, files, answer)
 	if err != nil {
 		return err
 	}
-	if quality == asGood {
-		quality += explainMissingGet(e, files, answer)
-	}
 	return l.print(markdown.Diff(diff) + describeExplain(diff) + quality + l.pointToStage(e))
 }
-
-const aboutExplain = "The function explain is in input.go. If Redis is too old for a command, it adds the required version to the error. " +
-	"Your lock does not need it."
 
 // describeExplain says what explain is if the changes show a call of it, because they do not show its definition.
 func describeExplain(diff string) string {
 	if !strings.Contains(diff, "explain(err)") {
 		return ""
 	}
-	return "\n" + aboutExplain + "\n"
+	return "\n" + i18n.Text("The function explain is in input.go. If Redis is too old for a command, it adds the required version to the error. "+
+		"Your lock does not need it.") + "\n"
 }
 
 func answerName(e workshop.Exercise) string {
-	if e.Short {
-		return "an answer"
+	if e.Short || e.Answer == "" {
+		return i18n.Text("an answer")
 	}
-	return cmp.Or(e.Answer, "an answer")
+	return e.Answer
 }
 
 // pointToStage names the lock of the stage if the answer is a shorter one.
@@ -85,25 +76,19 @@ func (l *Lab) pointToStage(e workshop.Exercise) string {
 	if !e.Short {
 		return ""
 	}
-	return fmt.Sprintf("\nThe answer is short. The lock of stage %d does more: %s\n", e.Number, l.path(e.Answer+"/lock.go"))
+	return "\n" + i18n.Sprintf("The answer is short. The lock of stage %d does more: %s", e.Number, l.path(e.Answer+"/lock.go")) + "\n"
 }
 
-const asGood = "\nYour lock is as good as the answer: no race shows a difference.\n"
-
-// compareQuality says whether the reader's lock is as good as the answer, and if not, which races show it.
-func (l *Lab) compareQuality(e workshop.Exercise, files userlock.Files) (string, error) {
+// compareQuality says whether the reader's code is as good as the answer, and if not, which races show it.
+func (l *Lab) compareQuality(e workshop.Exercise, files, answer userlock.Files) (string, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{Files: files})
-	switch passes := err == nil && judged.Done(); {
-	case inShop(e) && passes:
-		return "\n" + handlerAsGood + "\n", nil
-	case inShop(e):
-		return "\n" + fmt.Sprintf(handlerFails, "`"+exerciseCommand(e)+"`") + "\n", err
-	case !passes:
-		return fmt.Sprintf("\nYour lock does not pass the exercise yet: `%s` shows why.\n", exerciseCommand(e)), err
+	if err != nil || !judged.Done() {
+		return "\n" + fmt.Sprintf(i18n.Lookup(kindOf(e).fails), exerciseCommand(e)) + "\n", err
 	}
-	answer, err := simulations.FindSubject(e.Answer, simulations.Stages())
+	asGood := "\n" + i18n.Lookup(kindOf(e).asGood) + "\n" + explainMissingGet(e, files, answer)
+	stage, err := simulations.FindSubject(e.Answer, simulations.Stages())
 	if err != nil { // the answer is no stage: passing the exercise is all there is to compare
 		return asGood, nil
 	}
@@ -114,15 +99,15 @@ func (l *Lab) compareQuality(e workshop.Exercise, files userlock.Files) (string,
 	var lost []string // races in which only the answer holds
 	for _, f := range judged.Findings {
 		race, err := simulations.FindScenario(f.Race, simulations.Scenarios())
-		if err == nil && f.Verdict != verdict.Holds && simulations.Play(l.T, race, answer).Verdict == verdict.Holds {
+		if err == nil && f.Verdict != verdict.Holds && simulations.Play(l.T, race, stage).Verdict == verdict.Holds {
 			lost = append(lost, race.Name)
 		}
 	}
 	if len(lost) == 0 {
 		return asGood, nil
 	}
-	return fmt.Sprintf("\nStage %d holds in %s, and your lock does not: `%s`\n",
-		e.Number, strings.Join(lost, ", "), commands.Make("exercise", fmt.Sprint(e.Number), lost[0])), nil
+	return "\n" + i18n.Sprintf("Stage %d holds in %s, and your lock does not: `%s`",
+		e.Number, strings.Join(lost, ", "), commands.Make("exercise", fmt.Sprint(e.Number), lost[0])) + "\n", nil
 }
 
 // explainMissingGet says why a lock passes although its SET has no GET, unlike the answer's.
@@ -131,7 +116,7 @@ func explainMissingGet(e workshop.Exercise, files, answer userlock.Files) string
 	if e.Short || bytes.Contains(files["lock.go"], get) || !bytes.Contains(answer["lock.go"], get) {
 		return ""
 	}
-	return "\nThe SET of the answer has the option GET, which returns the previous value of the key. " +
-		"Your lock is also correct without it. Only two rules need it, and this exercise does not check them (" +
-		strings.Join(e.Spared, "; ") + ").\n"
+	return "\n" + i18n.Sprintf("The SET of the answer has the option GET, which returns the previous value of the key. "+
+		"Your lock is also correct without it. Only two rules need it, and this exercise does not check them (%s).",
+		strings.Join(e.Spared, "; ")) + "\n"
 }

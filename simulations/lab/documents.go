@@ -45,6 +45,10 @@ func (l *Lab) documents() *docgen.Generator {
 
 		"shop-run":   {Args: 2, More: true, Write: l.shopRun},
 		"shop-table": {Write: l.shopTable},
+
+		"shop-exercises":  {Write: shopExerciseTable},
+		"shop-situations": {Write: situationTable},
+		"optional-locks":  {Write: optionalLockTable},
 	}
 	return g
 }

@@ -3,9 +3,7 @@ package lab
 import (
 	"fmt"
 
-	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
-	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -24,7 +22,7 @@ func (l *Lab) exercise(args arguments) error {
 	} else {
 		request.Race = run
 	}
-	if err := checkRequest(e, request); err != nil {
+	if err := e.Check(request); err != nil {
 		return err
 	}
 	ctx, stop := interruptible()
@@ -45,12 +43,9 @@ func (l *Lab) exercise(args arguments) error {
 // fails reports whether the result of an exercise is a failure. An exploration that has reached its limits is none.
 func fails(j userlock.Judged) bool { return !j.Done() && j.Last().Verdict != verdict.Stopped }
 
-// checkRequest returns an error if the request names a race or a situation that the exercise does not have.
-func checkRequest(e workshop.Exercise, request workshop.Request) (err error) {
-	if exercise, found := shopcheck.ExerciseIn(e.Folder); found {
-		_, _, err = exercise.Select(request.Race, request.Schedule)
-	} else if request.Race != "" {
-		_, err = simulations.FindScenario(request.Race, simulations.Scenarios())
-	}
-	return err
+func exerciseCommand(e workshop.Exercise) string {
+	return commands.Make("exercise", fmt.Sprint(e.Number))
 }
+
+// editedFile returns the path of the file that the reader edits.
+func (l *Lab) editedFile(e workshop.Exercise) string { return l.path(e.Folder + "/" + e.File()) }

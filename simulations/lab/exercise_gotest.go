@@ -7,22 +7,17 @@ import (
 	"slices"
 	"testing"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/sourcecode"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/workshop"
-)
-
-const (
-	notStarted   = "Exercise %d is not started. Edit %s at the TODO in line %d, then test again."
-	commandsInto = "Type these commands in the folder %s."
 )
 
 // CheckSolution is the test in the folder of each exercise. It prints what make exercise1 prints, and fails t unless the
 // exercise is solved. If the reader has not changed the starter, it skips t.
 func CheckSolution(t *testing.T) {
 	t.Helper()
-	translate.Use(os.Getenv("LAB_LANG"))
+	i18n.Use(os.Getenv("LAB_LANG"))
 	l := &Lab{T: t, Out: os.Stdout} // go test shows the log of a skipped test only with -v
 	e, err := l.exerciseHere()
 	if err != nil {
@@ -33,7 +28,8 @@ func CheckSolution(t *testing.T) {
 		t.Fatal(err)
 	}
 	if e.Untouched(l.Root, files) {
-		fmt.Fprintln(l.Out, translate.Text(fmt.Sprintf(notStarted, e.Number, l.editedFile(e), files.Todo())))
+		fmt.Fprintln(l.Out, i18n.Sprintf("Exercise %d is not started. Edit %s at the TODO in line %d, then test again.",
+			e.Number, l.editedFile(e), files.Todo()))
 		t.SkipNow()
 	}
 	judged, err := e.Run(t.Context(), l.Root, workshop.Request{Files: files})
@@ -41,7 +37,7 @@ func CheckSolution(t *testing.T) {
 		t.Fatal(err)
 	}
 	fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, markdown.ForFile(os.Stdout)))
-	fmt.Fprint(l.Out, "\n", markdown.Render(fmt.Sprintf(commandsInto, "`"+l.Root+"`"), false))
+	fmt.Fprint(l.Out, "\n", markdown.Render(i18n.Sprintf("Type these commands in the folder `%s`.", l.Root), false))
 	if fails(judged) {
 		t.Fail()
 	}
@@ -49,13 +45,15 @@ func CheckSolution(t *testing.T) {
 
 // exerciseHere sets Dir and Root, and returns the exercise in the working folder.
 func (l *Lab) exerciseHere() (e workshop.Exercise, err error) {
-	if l.Dir, err = os.Getwd(); err != nil {
+	l.Dir, err = os.Getwd()
+	if err != nil {
 		return e, err
 	}
-	if l.Root, err = sourcecode.Find(l.Dir); err != nil {
+	l.Root, err = sourcecode.Find(l.Dir)
+	if err != nil {
 		return e, err
 	}
-	all := allExercises()
+	all := workshop.All()
 	i := slices.IndexFunc(all, func(e workshop.Exercise) bool { return filepath.Join(l.Root, e.Folder) == l.Dir })
 	if i < 0 {
 		return e, fmt.Errorf("%s is not the folder of an exercise", l.Dir)

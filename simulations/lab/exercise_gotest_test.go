@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -46,13 +46,13 @@ func TestGoTestInAnExercise(t *testing.T) {
 }
 
 func TestTasksArePrintedInChinese(t *testing.T) {
-	translate.Use("zh")
-	t.Cleanup(func() { translate.Use("") })
+	i18n.Use("zh")
+	t.Cleanup(func() { i18n.Use("") })
 	lab := newLab(t)
-	for _, e := range workshop.Exercises() {
+	for _, e := range workshop.All() {
 		task, err := e.Task(lab.Root)
 		require.NoError(t, err)
-		first, _, _ := strings.Cut(translate.Lines(task), "\n")
+		first, _, _ := strings.Cut(task, "\n")
 		judged := userlock.Judged{Findings: []userlock.Finding{{Step: e.Race, Race: e.Race, Verdict: verdict.Broken}}}
 		text := lab.exerciseResult(e, workshop.Request{}, judged, false)
 		require.Contains(t, strings.Join(strings.Fields(text), ""), strings.Join(strings.Fields(first), ""))

@@ -7,12 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
 )
@@ -33,7 +31,7 @@ func (l *Lab) hint(args arguments) error {
 	}
 	text := "## " + markdown.FoldCode(hints[n-1]) + "\n"
 	if n < len(hints) {
-		text += fmt.Sprintf("\nNext: %s\n", commands.Make("hint", fmt.Sprint(e.Number), fmt.Sprint(n+1)))
+		text += "\n" + i18n.Sprintf("Next: %s", commands.Make("hint", fmt.Sprint(e.Number), fmt.Sprint(n+1))) + "\n"
 	}
 	return l.print(text)
 }
@@ -43,7 +41,7 @@ func (l *Lab) progress(arguments) error {
 	ctx, stop := interruptible()
 	defer stop()
 	next, nextOptional := "", ""
-	fmt.Fprintln(l.Out, strings.Repeat(" ", 11)+drawing.Pad(49, translate.Text("exercise"))+translate.Text("first failure"))
+	fmt.Fprintln(l.Out, strings.Repeat(" ", 11)+drawing.Pad(49, i18n.Text("exercise"))+i18n.Text("first failure"))
 	type result struct {
 		userlock.Judged
 		error
@@ -65,45 +63,40 @@ func (l *Lab) progress(arguments) error {
 		} else if judged.error != nil {
 			return judged.error
 		}
-		switch e.Number {
-		case len(simulations.Stages()) + 1:
-			fmt.Fprint(l.Out, "\nOptional: find and fix mistakes in published locks\n\n")
-		case len(workshop.Exercises()) + 1:
-			fmt.Fprint(l.Out, "\n"+translate.Text(shopHeading)+"\n\n")
+		if e.Heading != "" {
+			fmt.Fprint(l.Out, "\n"+i18n.Lookup(e.Heading)+"\n\n")
 		}
-		state := "open"
 		switch {
 		case judged.Done():
-			state = "done"
-		case e.Number > len(simulations.Stages()) && !inShop(e):
+		case e.Optional:
 			nextOptional = cmp.Or(nextOptional, exerciseCommand(e))
 		default:
 			next = cmp.Or(next, exerciseCommand(e))
 		}
-		line := fmt.Sprintf("  %s %2d  %s%s", drawing.Pad(4, translate.Text(state)), e.Number, drawing.Pad(49, translate.Text(e.Title)), translate.Text(failedStep(judged.Judged)))
+		line := fmt.Sprintf("  %s %2d  %s%s", drawing.Pad(4, doneOrOpen(judged.Done())), e.Number, drawing.Pad(49, i18n.Lookup(e.Title)), failedStep(e, judged.Judged))
 		fmt.Fprintln(l.Out, strings.TrimRight(line, " "))
 		showBusy()
 	}
-	fmt.Fprintln(l.Out, "\n"+translate.Text("This computer can build and test locks, so it is ready."))
-	_, err := fmt.Fprintf(l.Out, "\nNext: %s\n", cmp.Or(next, nextOptional, commands.Make("matrix")))
+	fmt.Fprintln(l.Out, "\n"+i18n.Text("This computer can build and test locks, so it is ready."))
+	_, err := fmt.Fprintln(l.Out, "\n"+i18n.Sprintf("Next: %s", cmp.Or(next, nextOptional, commands.Make("matrix"))))
 	return err
 }
 
 // failedStep names the step that has failed, in a few words.
-func failedStep(j userlock.Judged) string {
+func failedStep(e workshop.Exercise, j userlock.Judged) string {
 	switch last := j.Last(); {
 	case j.Compiler != "":
-		return "does not compile"
+		return i18n.Text("does not compile")
 	case j.Crash != "":
-		return "ends the process"
+		return i18n.Text("ends the process")
 	case j.Reason != "", last.Step == "":
-		return "not judged"
+		return i18n.Text("not judged")
 	case j.Done():
 		return ""
 	case last.Bounds != nil:
-		return "every interleaving"
+		return i18n.Text("every interleaving")
 	default:
-		return last.Step
+		return checkName(e, last)
 	}
 }
 
@@ -116,14 +109,14 @@ func (l *Lab) reset(args arguments) error {
 	files, noFiles := e.ReaderFiles(l.Root)
 	starter, noStarter := e.Starter(l.Root)
 	if noFiles == nil && noStarter == nil && maps.EqualFunc(files, starter, slices.Equal) {
-		return l.print(fmt.Sprintf("`%s` is still the starter: there is nothing to reset. Next: `%s`\n", l.editedFile(e), exerciseCommand(e)))
+		return l.print(i18n.Sprintf("`%s` is still the starter: there is nothing to reset. Next: `%s`", l.editedFile(e), exerciseCommand(e)) + "\n")
 	}
 	kept, err := e.Reset(l.Root)
 	for _, file := range kept {
-		fmt.Fprintln(l.Out, "kept:", l.path(file))
+		fmt.Fprintln(l.Out, i18n.Sprintf("kept: %s", l.path(file)))
 	}
 	if err != nil {
 		return err
 	}
-	return l.print(fmt.Sprintf("`%s` is the starter again. Next: `%s`\n", l.editedFile(e), exerciseCommand(e)))
+	return l.print(i18n.Sprintf("`%s` is the starter again. Next: `%s`", l.editedFile(e), exerciseCommand(e)) + "\n")
 }

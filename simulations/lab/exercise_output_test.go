@@ -28,7 +28,7 @@ func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 
 func TestTaskIsPrintedUntilItIsSolved(t *testing.T) {
 	lab := newLab(t)
-	for _, e := range workshop.Exercises() {
+	for _, e := range workshop.All() {
 		task, err := e.Task(lab.Root)
 		require.NoError(t, err)
 		first, _, _ := strings.Cut(task, "\n")

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
 )
@@ -40,23 +40,23 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	require.NoError(t, err)
 	onWindows := "\ufeff" + strings.ReplaceAll(string(answer), "\n", "\r\n")
 	write(onWindows)
-	require.Equal(t, handlerSame+"\n", lab.run(nil, "compare", "10"))
+	require.Equal(t, handlerExercise.same+"\n", lab.run(nil, "compare", "10"))
 
 	write(strings.Replace(onWindows, "lock := ", "println(order.Buyer); lock := ", 1))
 	text = lab.run(nil, "exercise", "10")
 	require.NotContains(t, text, "has printed", "no run has failed")
 	require.Contains(t, text, "Next:    make exercise11\n")
-	require.Contains(t, lab.run(nil, "compare", "10"), handlerAsGood)
+	require.Contains(t, lab.run(nil, "compare", "10"), handlerExercise.asGood)
 	require.Contains(t, lab.run(nil, "reset", "10"), "kept: simulations/shop/exercise10/handler.go.yours1\n")
 }
 
 func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	e, err := workshop.Find("9")
 	require.NoError(t, err)
 	judged := userlock.Judged{Crash: "The lock ends the process at handler.go:4, in Buy:\npanic: no"}
 	for language, want := range map[string]string{"en": "The handler ends the process", "zh": "你的代码在 handler.go:4"} {
-		translate.Use(language)
+		i18n.Use(language)
 		require.Contains(t, newLab(t).exerciseResult(e, workshop.Request{}, judged, false), want)
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/excerpt"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
 )
@@ -54,7 +54,7 @@ func copyLab(t *testing.T) testLab {
 		return os.WriteFile(filepath.Join(root, name), text, 0o644)
 	}))
 	lab.Root = root
-	for _, e := range allExercises() {
+	for _, e := range workshop.All() {
 		kept, err := e.Reset(root)
 		require.NoError(t, err)
 		for _, file := range kept {
@@ -84,7 +84,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	story := text[strings.Index(text, "    clock"):strings.Index(text, "owner-only means")]
 	require.Contains(t, run(exitStatus(1), "exercise", "3", "gc-pause"), story, "a replay must print the same run")
 
-	for _, e := range allExercises() { // hints are printed completely
+	for _, e := range workshop.All() { // hints are printed completely
 		hints, err := e.Hints(lab.Root)
 		require.NoError(t, err)
 		for i, hint := range hints {
@@ -182,7 +182,7 @@ func TestExerciseProgress(t *testing.T) {
 	require.Regexp(t, `(?m)^  open  3  compare and delete atomically  +gc-pause$`, text)
 	require.Contains(t, text, "Next: make exercise2\n")
 	require.Regexp(t, `(?m)^  open 11  one ticket per buyer  +double-click$`, text)
-	require.Equal(t, 14, strings.Count(text, "open")+strings.Count(text, "done"))
+	require.Equal(t, len(workshop.All()), strings.Count(text, "open")+strings.Count(text, "done"))
 }
 
 // plain removes the marks that a terminal does not show.
@@ -240,8 +240,8 @@ func TestStartersMatchPreviousStage(t *testing.T) {
 }
 
 func TestCrashOfAnExerciseIsTranslated(t *testing.T) {
-	translate.Use("zh")
-	t.Cleanup(func() { translate.Use("") })
+	i18n.Use("zh")
+	t.Cleanup(func() { i18n.Use("") })
 	for _, crash := range []string{
 		"The lock panics at lock.go:4: no.", "The lock never returns from lock.go:4.", "The lock loops without end at lock.go:4.",
 		"The lock leaves a goroutine behind, started at lock.go:4.", "The lock uses more and more memory at lock.go:4.",

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -36,7 +36,8 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 			}
 			continue
 		}
-		if lastError = ""; maps.EqualFunc(files, judgedFiles, slices.Equal) {
+		lastError = ""
+		if maps.EqualFunc(files, judgedFiles, slices.Equal) {
 			continue
 		}
 		judgedFiles = files
@@ -51,25 +52,25 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 		}
 		fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, l.colours))
 		fmt.Fprint(l.Out, "\n"+l.colours.Verdicts(exerciseVerdict(e, judged))+"\n")
-		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), translate.Text("waiting for a change (Ctrl-C ends this)"))
+		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), i18n.Text("waiting for a change (Ctrl-C ends this)"))
 	}
 	return nil
 }
 
 // exerciseVerdict repeats the verdict in one line, because the beginning of a long result scrolls off the screen.
 func exerciseVerdict(e workshop.Exercise, j userlock.Judged) string {
-	line := translate.Text(fmt.Sprintf("Exercise %d", e.Number))
+	line := i18n.Sprintf("Exercise %d", e.Number)
 	if done := stepsDone(e, j); done < len(e.Steps) && j.Compiler == "" {
-		line = translate.Text(fmt.Sprintf("Exercise %d, step %d of %d", e.Number, done+1, len(e.Steps)))
+		line = i18n.Sprintf("Exercise %d, step %d of %d", e.Number, done+1, len(e.Steps))
 	}
-	result := translate.Text(failedStep(j))
+	result := failedStep(e, j)
 	switch last := j.Last(); {
 	case j.Done():
-		result = translate.Text("done")
+		result = i18n.Text("done")
 	case j.Ran() && last.Verdict == verdict.Broken:
-		result = "BROKEN  " + result
+		result = verdict.Broken.Word() + "  " + result
 	case j.Ran() && last.Step != "":
-		result = translate.Text("not judged") + "  " + result
+		result = i18n.Text("not judged") + "  " + result
 	}
 	return line + "  " + result
 }

@@ -3,28 +3,16 @@ package lab
 import (
 	"context"
 	"iter"
-	"strconv"
 
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
 )
 
-// allExercises returns the exercises with a lock, and then those of the shop.
-func allExercises() (all []workshop.Exercise) {
-	for {
-		e, err := workshop.Find(strconv.Itoa(len(all) + 1))
-		if err != nil {
-			return all
-		}
-		all = append(all, e)
-	}
-}
-
 // buildExercises builds the files of all exercises together. The result is nil if that is not possible, and then each
 // is built alone.
 func (l *Lab) buildExercises(ctx context.Context, files func(workshop.Exercise) []userlock.Files) *userlock.Together {
 	var locks []userlock.Lock
-	for _, e := range allExercises() {
+	for _, e := range workshop.All() {
 		for _, files := range files(e) {
 			locks = append(locks, e.Lock(workshop.Request{Files: files}))
 		}
@@ -35,7 +23,7 @@ func (l *Lab) buildExercises(ctx context.Context, files func(workshop.Exercise) 
 
 // forEachExercise calls run for every exercise, and yields the results in order. It judges two exercises at a time.
 func forEachExercise[T any](run func(workshop.Exercise) T) iter.Seq2[workshop.Exercise, T] {
-	exercises := allExercises()
+	exercises := workshop.All()
 	results := make([]chan T, len(exercises))
 	for i := range results {
 		results[i] = make(chan T, 1)

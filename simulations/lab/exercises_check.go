@@ -56,13 +56,13 @@ func checkStarter(e workshop.Exercise, j userlock.Judged) error {
 	case j.Compiler != "":
 		return fmt.Errorf("the starter does not compile:\n%s", j.Compiler)
 	case last.Step != e.Race || last.Verdict != verdict.Broken:
-		return fmt.Errorf("the starter must break in %s:\n%s", e.Race, stepList(j))
-	case inShop(e): // a handler makes no promises
+		return fmt.Errorf("the starter must break in %s:\n%s", e.Race, stepList(e, j))
+	case e.IsHandler(): // a handler makes no promises
 		return nil
 	}
 	scenario, err := simulations.FindScenario(e.Race, simulations.Scenarios())
 	if err == nil && last.Invariant != scenario.About {
-		return fmt.Errorf("the starter must break in %s, and break %s:\n%s", e.Race, scenario.About, stepList(j))
+		return fmt.Errorf("the starter must break in %s, and break %s:\n%s", e.Race, scenario.About, stepList(e, j))
 	}
 	return err
 }

@@ -7,9 +7,9 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -27,33 +27,28 @@ func (l *Lab) shop(args arguments) error {
 	if err != nil {
 		return err
 	}
-	explanation := "The simplest run that damages the data:"
+	explanation := i18n.Text("The simplest run that damages the data:")
 	if result.Failure == "" {
-		explanation = fmt.Sprintf("The data is right in all %s runs. This is one of them:", drawing.Thousands(result.Runs))
+		explanation = i18n.Sprintf("The data is right in all %s runs. This is one of them:", drawing.Thousands(result.Runs))
 	}
 	file, function, _ := strings.Cut(h.Source, ":")
-	return l.print(markdown.Fence("text", cellHeading(shopVerdict(result), h, s)) +
+	return l.print(markdown.Fence("text", cellHeading(h, s, result)) +
 		"\n" + explanation + "\n\n" + markdown.Fence("text", shopcheck.Timeline(result)) +
 		remarks(s, result) +
-		fmt.Sprintf("\nTried: two buyers, %s.\n\nThe handler is %s in %s.\n", s.Bounds, function, l.path(file)))
+		"\n" + i18n.Sprintf("Tried: two buyers, %s.", s.Bounds) +
+		"\n\n" + i18n.Sprintf("The handler is %s in %s.", function, l.path(file)) + "\n")
 }
-
-const (
-	breaksAnyway  = "This handler needs no pause or fault to damage the data."
-	unaffected    = "This handler has nothing in Redis that the pause or fault could affect."
-	slowIsNoPause = "No expiry is injected here: the work itself takes longer than a lease."
-)
 
 // remarks explains a run that lacks the pause or the fault of its situation.
 func remarks(s shopcheck.Situation, r appcheck.Result) (text string) {
 	undisturbed := s.Bounds.Expiries+s.Bounds.Faults > 0 && r.Schedule == strings.ToUpper(r.Schedule)
 	switch {
 	case undisturbed && r.Failure != "":
-		text += "\n" + breaksAnyway + "\n"
+		text += "\n" + i18n.Text("This handler needs no pause or fault to damage the data.") + "\n"
 	case undisturbed:
-		text += "\n" + unaffected + "\n"
+		text += "\n" + i18n.Text("This handler has nothing in Redis that the pause or fault could affect.") + "\n"
 	case s.Requests[0].Works > 0:
-		text += "\n" + slowIsNoPause + "\n"
+		text += "\n" + i18n.Text("No expiry is injected here: the work itself takes longer than a lease.") + "\n"
 	}
 	return text
 }
@@ -85,8 +80,8 @@ func (l *Lab) shopRun(args []string) (string, error) {
 	if len(args) > 2 {
 		want = verdict.Holds
 	}
-	if got := shopVerdict(result); got != want {
-		run := cellHeading(got, h, s) + "\n" + shopcheck.Timeline(result)
+	if shopcheck.Report(result, nil).Verdict != want {
+		run := cellHeading(h, s, result) + "\n" + shopcheck.Timeline(result)
 		return "", unexpectedRun{run: run, want: string(want), folders: []string{"simulations/shop"}}
 	}
 	if want == verdict.Holds {
@@ -95,15 +90,8 @@ func (l *Lab) shopRun(args []string) (string, error) {
 	return markdown.Fence("text", shopcheck.Timeline(result)), err
 }
 
-func shopVerdict(r appcheck.Result) verdict.Verdict {
-	if r.Failure != "" {
-		return verdict.Broken
-	}
-	return verdict.Holds
-}
-
-func cellHeading(v verdict.Verdict, h shopcheck.Handler, s shopcheck.Situation) string {
-	return fmt.Sprintf("%-7s %s\n", v, translate.Text(h.Title)+translate.Text(", ")+translate.Text(s.Title))
+func cellHeading(h shopcheck.Handler, s shopcheck.Situation, r appcheck.Result) string {
+	return verdictColumn(shopcheck.Report(r, nil).Verdict) + i18n.Sprintf("%s, %s", i18n.Lookup(h.Title), i18n.Lookup(s.Title)) + "\n"
 }
 
 // shopTable says which handler keeps the data right in which situation.
@@ -111,11 +99,11 @@ func (l *Lab) shopTable([]string) (string, error) {
 	situations := shopcheck.Situations()
 	text := "| HANDLER \\ CASE |"
 	for _, s := range situations {
-		text += fmt.Sprintf(" %s (`%s`) |", translate.Text(s.Title), s.Name)
+		text += fmt.Sprintf(" %s (`%s`) |", i18n.Lookup(s.Title), s.Name)
 	}
 	text += "\n|---|" + strings.Repeat("---|", len(situations)) + "\n"
 	for _, h := range shopcheck.Handlers() {
-		text += fmt.Sprintf("| %s (`%s`) |", translate.Text(h.Title), h.Name)
+		text += fmt.Sprintf("| %s (`%s`) |", i18n.Lookup(h.Title), h.Name)
 		for _, s := range situations {
 			result, err := shopcheck.Explore(l.T, h, s)
 			switch {

@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 func TestStage0(t *testing.T) {
-	defer translate.Use("")
+	defer i18n.Use("")
 	for language, damage := range map[string]string{"": "2 tickets sold, but there was only 1", "zh": "超卖：卖出 2 张票"} {
 		lab := newLab(t)
 		lab.Language = language
@@ -41,6 +41,6 @@ func TestShopShowsOneCell(t *testing.T) {
 // Readers type these names, so no package may add a translation for one of them.
 func TestNamesOfRacesAreNotTranslated(t *testing.T) {
 	for _, race := range beyond.Rows() {
-		require.Equal(t, race.Name, translate.InChinese(race.Name))
+		require.NotContains(t, i18n.Catalogue(), race.Name)
 	}
 }

@@ -2,13 +2,11 @@ package userlock
 
 import (
 	"os"
-	"strings"
 	"testing"
 
 	"redislocklab/simulations/foreign/standin"
-	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -19,7 +17,7 @@ func JudgeHandler(t *testing.T, processes []func() any) {
 	if !s.begin() {
 		return
 	}
-	translate.Use(s.Language) // the database describes its steps while it runs
+	i18n.Use(s.Language) // the database describes its steps while it runs
 	steps, err := s.handlerSteps(func(process int) any {
 		standin.Heart.Add(1)
 		markRun()
@@ -34,7 +32,10 @@ func JudgeHandler(t *testing.T, processes []func() any) {
 
 // handlerSteps returns a step for each situation of the request.
 func (s *session) handlerSteps(start func(process int) any) (steps []step, err error) {
-	exercise, _ := shopcheck.ExerciseIn(s.Folder)
+	var exercise shopcheck.Exercise // only the basic situations
+	if s.Checklist != nil && s.Checklist.Shop != nil {
+		exercise = *s.Checklist.Shop
+	}
 	handler, err := exercise.Handler(start)
 	if err != nil {
 		return nil, err
@@ -45,22 +46,12 @@ func (s *session) handlerSteps(start func(process int) any) (steps []step, err e
 	}
 	for _, situation := range situations {
 		steps = append(steps, step{Finding{Step: situation.Name}, func(f Finding) Finding {
-			return f.withSales(exercise.Check(s.t, handler, situation, schedule))
+			result, err := exercise.Check(s.t, handler, situation, schedule)
+			if err == nil {
+				f.Message = shopcheck.Timeline(result)
+			}
+			return f.with(shopcheck.Report(result, err))
 		}})
 	}
 	return steps, nil
-}
-
-// withSales returns the finding with the result of a situation. Its message is the timeline, if there is one.
-func (f Finding) withSales(result appcheck.Result, err error) Finding {
-	if err != nil {
-		f.Verdict, f.Reason = verdict.NotJudged, err.Error()
-		return f
-	}
-	report := verdict.Report{Verdict: verdict.Holds, Schedule: result.Schedule, Schedules: result.Runs}
-	if result.Failure != "" {
-		report.Verdict, report.Violation.Text = verdict.Broken, strings.TrimSpace(result.Failure)
-	}
-	f.Message = shopcheck.Timeline(result)
-	return f.with(report)
 }

@@ -17,6 +17,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/shopcheck"
 )
 
 // Lock says which lock to judge, and how.
@@ -61,6 +62,8 @@ type Checklist struct {
 	Explorations []explorer.Bounds // every interleaving within these bounds
 	LastRaces    []string
 	LastRules    []string // rules of the contract that are checked at the end instead of at the beginning
+
+	Shop *shopcheck.Exercise // for a handler of the ticket shop, instead of all the above
 }
 
 // RuleGroup has rules of the contract that are reported as one step.

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/task"
 	"redislocklab/simulations/userlock"
 )
 
@@ -66,7 +67,7 @@ func (e Exercise) withVersion(root, suffix string) (userlock.Files, error) {
 		files[name] = inExercise(text)
 	}
 	var err error
-	files[e.file()], err = readText(e.path(root, e.file()+suffix))
+	files[e.File()], err = readText(e.path(root, e.File()+suffix))
 	return files, err
 }
 
@@ -84,18 +85,39 @@ func readFiles(folder string, wanted func(name string) bool) (userlock.Files, er
 		if ext != ".go" && ext != ".lua" || hidden || entry.IsDir() || !wanted(name) {
 			continue
 		}
-		if files[name], err = readText(filepath.Join(folder, name)); err != nil {
+		files[name], err = readText(filepath.Join(folder, name))
+		if err != nil {
 			return nil, err
 		}
 	}
 	return files, nil
 }
 
+// Task returns the comment at the top of the starter in Markdown, without its title, and in the language of the output.
+// Each paragraph and each rule is one line.
+func (e Exercise) Task(root string) (string, error) {
+	starter, err := readText(e.path(root, e.File()+".starter"))
+	if err != nil {
+		return "", err
+	}
+	text := ""
+	for _, block := range task.Parse(starter) {
+		if block.Rules == nil {
+			text += i18n.Lookup(block.Paragraph) + "\n"
+		}
+		for _, rule := range block.Rules {
+			text += "- " + i18n.Lookup(rule) + "\n"
+		}
+		text += "\n"
+	}
+	return text, nil
+}
+
 // Hints returns the hints in Markdown, from a vague one to nearly the answer. They are in the language of the output,
 // if they are translated.
 func (e Exercise) Hints(root string) ([]string, error) {
 	text, err := readText(e.path(root, "hints.md"))
-	if chinese, missing := readText(e.path(root, "hints.zh-CN.md")); translate.Chinese() && missing == nil {
+	if chinese, missing := readText(e.path(root, "hints.zh-CN.md")); i18n.Chinese() && missing == nil {
 		text, err = chinese, nil
 	}
 	if err != nil {
@@ -108,7 +130,7 @@ func (e Exercise) Hints(root string) ([]string, error) {
 // Untouched reports whether the reader's file is still the starter.
 func (e Exercise) Untouched(root string, files userlock.Files) bool {
 	starter, err := e.Starter(root)
-	return err == nil && bytes.Equal(files[e.file()], starter[e.file()])
+	return err == nil && bytes.Equal(files[e.File()], starter[e.File()])
 }
 
 // Reset restores the starter. It keeps the reader's files in the same folder, under names that git ignores, and

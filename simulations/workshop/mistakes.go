@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -28,25 +29,25 @@ var (
 func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
 	case strings.Contains(f.Transcript, "(time.Duration)"):
-		return "go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds()."
+		return i18n.Text("go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds().")
 	case strings.HasPrefix(f.Message, "Unlock between two renewals"):
-		return "Unlock waits until renew has returned, and renew still waits for its next renewal. " +
-			"A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done."
+		return i18n.Text("Unlock waits until renew has returned, and renew still waits for its next renewal. " +
+			"A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done.")
 	case scriptReturnsNil.MatchString(f.Transcript):
-		return "A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0."
+		return i18n.Text("A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0.")
 	case returnsNil.MatchString(f.Transcript):
-		return "go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil)."
+		return i18n.Text("go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil).")
 	case f.Verdict != verdict.Broken:
 		return ""
 	}
 	for name, text := range files {
 		if strings.Contains(luaIn(name, text), "!=") {
-			return "Lua writes \"not equal\" as ~=, and does not know !=."
+			return i18n.Text("Lua writes \"not equal\" as ~=, and does not know !=.")
 		}
 	}
 	for _, text := range files {
 		if luaIndexZero.Match(lineComment.ReplaceAll(text, nil)) {
-			return "Lua counts from 1: the first key is KEYS[1], and the first argument is ARGV[1]."
+			return i18n.Text("Lua counts from 1: the first key is KEYS[1], and the first argument is ARGV[1].")
 		}
 	}
 	return ""

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 )
@@ -21,13 +22,24 @@ type Request struct {
 	Patience       time.Duration      // end a lock after this time without progress; 0: some seconds
 }
 
+// Check returns an error if the request names a race or a situation that the exercise does not have.
+func (e Exercise) Check(request Request) (err error) {
+	if e.IsHandler() {
+		_, _, err = e.shop.Select(request.Race, request.Schedule)
+	} else if request.Race != "" {
+		_, err = simulations.FindScenario(request.Race, simulations.Scenarios())
+	}
+	return err
+}
+
 // Run builds the exercise and judges it. root is the folder of go.mod. The result contains everything that
 // is wrong with the lock; an error means that the judge could not do its work.
 func (e Exercise) Run(ctx context.Context, root string, request Request) (userlock.Judged, error) {
 	files := request.Files
 	if files == nil {
 		var err error
-		if files, err = e.ReaderFiles(root); err != nil {
+		files, err = e.ReaderFiles(root)
+		if err != nil {
 			return userlock.Judged{}, err
 		}
 	}
@@ -38,13 +50,16 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 		return judged, err
 	}
 	judged.Files = files
+	if e.IsHandler() { // the advice is about locks
+		return judged, nil
+	}
 	judged.Crash = cmp.Or(judged.Crash, crashSentence(judged.Last()))
 	judged.Advice = commonMistake(files, judged.Last())
 	if busy := unexpectedlyBusy(judged.Last()); busy || judged.Crash != "" {
 		judged.Advice = e.missingUnlock(files, busy)
 	}
 	if (judged.Last().Invariant == judge.Told || e.skippedSteps(judged)) && !hasContext(files) {
-		judged.Advice = "The lock has no method Context() context.Context, so it cannot report the loss."
+		judged.Advice = i18n.Text("The lock has no method Context() context.Context, so it cannot report the loss.")
 	}
 	return judged, nil
 }
@@ -55,8 +70,8 @@ func (e Exercise) Lock(request Request) userlock.Lock {
 		Folder: e.Folder, Files: request.Files, Together: request.Together,
 		Race: request.Race, Schedule: request.Schedule, Checklist: e.checklist(), Patience: request.Patience,
 	}
-	if e.inShop() { // its folder tells the judge which situations to try
-		lock.Constructor, lock.Checklist = "Buy", &userlock.Checklist{}
+	if e.IsHandler() {
+		lock.Constructor, lock.Checklist = "Buy", &userlock.Checklist{Shop: e.shop}
 	}
 	return lock
 }
@@ -78,7 +93,7 @@ func (e Exercise) checklist() *userlock.Checklist {
 		list.Races, list.LastRaces = []string{e.Race}, slices.Clone(e.Earlier)
 	}
 	for i, step := range e.Steps {
-		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: rulesOfStep(i + 1), Rules: step.rules})
+		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: RulesOfStep(i + 1), Rules: step.rules})
 	}
 	for _, name := range e.After {
 		if isRule(name) {
@@ -90,13 +105,13 @@ func (e Exercise) checklist() *userlock.Checklist {
 	return &list
 }
 
-// rulesOfStep returns the name of the check that has the rules of a step. The first step is 1.
-func rulesOfStep(n int) string { return fmt.Sprint("the rules of step ", n) }
+// RulesOfStep returns the name of the check that has the rules of a step. The first step is 1.
+func RulesOfStep(n int) string { return fmt.Sprint("the rules of step ", n) }
 
 // skippedSteps reports whether the judge has gone past the race of the exercise without checking the rules of its steps.
 func (e Exercise) skippedSteps(j userlock.Judged) bool {
 	race := slices.IndexFunc(j.Findings, func(f userlock.Finding) bool { return f.Race == e.Race })
-	return e.Steps != nil && race >= 0 && race+1 < len(j.Findings) && j.Findings[race+1].Step != rulesOfStep(1)
+	return e.Steps != nil && race >= 0 && race+1 < len(j.Findings) && j.Findings[race+1].Step != RulesOfStep(1)
 }
 
 // isRule reports whether a name is a rule of the contract, and not a race.

@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 )
 
@@ -23,9 +23,9 @@ type handlerAnswer struct {
 }
 
 // files returns a package with the body, and with the imports and variables that it uses.
-func (a handlerAnswer) files() userlock.Files {
+func (a handlerAnswer) files(t *testing.T) userlock.Files {
 	guarded := ""
-	if a.exercise == 14 {
+	if a.find(t).shop.Guarded {
 		guarded = "Guarded"
 	}
 	code := fmt.Sprintf(`const ttl = 10 * time.Second
@@ -63,7 +63,7 @@ func TestShopAnswers(t *testing.T) {
 	all := slices.Concat(crashingHandlers, correctHandlers, wrongHandlers)
 	var locks []userlock.Lock
 	for _, a := range all {
-		locks = append(locks, a.find(t).Lock(Request{Files: a.files()}))
+		locks = append(locks, a.find(t).Lock(Request{Files: a.files(t)}))
 	}
 	together, err := userlock.BuildTogether(t.Context(), root, locks)
 	require.NoError(t, err)
@@ -71,7 +71,7 @@ func TestShopAnswers(t *testing.T) {
 	for _, a := range all {
 		t.Run(fmt.Sprintf("exercise %d/%s", a.exercise, a.name), func(t *testing.T) {
 			t.Parallel()
-			request := Request{Files: a.files(), Together: together}
+			request := Request{Files: a.files(t), Together: together}
 			judged, err := a.find(t).Run(t.Context(), root, request)
 			require.NoError(t, err)
 			last := judged.Last()
@@ -92,22 +92,28 @@ func TestShopAnswers(t *testing.T) {
 	}
 }
 
-// The task that make exercise9 prints is the comment of the starter, and exists in Chinese.
-func TestShopTasks(t *testing.T) {
-	for i, e := range shopcheck.Exercises() {
-		require.Equal(t, len(Exercises())+i+1, e.Number)
-		files, err := shopExercises()[i].Starter(root)
+func TestShopTasksStateWhatIsChecked(t *testing.T) {
+	for _, e := range All() {
+		if !e.IsHandler() {
+			continue
+		}
+		text, err := e.Task(root)
 		require.NoError(t, err)
-		comment := strings.ReplaceAll(string(files[shopcheck.HandlerFile]), "\n// ", " ")
-		texts := append(e.Rules(), e.Title, e.Task)
-		for _, text := range texts {
-			require.Contains(t, comment, text)
+		for words, checked := range map[string]bool{
+			"Never oversell": true, "Release each lock": true, "Serve a buyer": true, "After a crash": true,
+			"at most one ticket": e.shop.OnePerBuyer, "any time": e.shop.Guarded, "3 seconds": !e.shop.Guarded,
+		} {
+			require.Equal(t, checked, strings.Contains(text, words), "exercise %d: %s", e.Number, words)
 		}
-		for _, s := range e.Situations() {
-			texts = append(texts, s.Title)
-		}
-		for _, text := range texts {
-			require.NotEqual(t, text, translate.InChinese(text))
-		}
+	}
+}
+
+func TestSituationsReachTheChildProcess(t *testing.T) {
+	for _, e := range All() {
+		text, err := json.Marshal(e.Lock(Request{}).Checklist)
+		require.NoError(t, err)
+		var received userlock.Checklist
+		require.NoError(t, json.Unmarshal(text, &received))
+		require.Equal(t, e.shop, received.Shop)
 	}
 }

@@ -75,7 +75,7 @@ func TestTasksStateTheRulesThatAreChecked(t *testing.T) {
 func TestEveryExerciseHasTheSameGoTest(t *testing.T) {
 	first, err := os.ReadFile(Exercises()[0].path(root, testFile))
 	require.NoError(t, err)
-	for _, e := range append(Exercises(), shopExercises()...) {
+	for _, e := range All() {
 		text, err := os.ReadFile(e.path(root, testFile))
 		require.NoError(t, err)
 		require.Equal(t, string(first), string(text), e.Folder)

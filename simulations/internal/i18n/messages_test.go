@@ -5,6 +5,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -32,6 +33,7 @@ func messagesInSource(t *testing.T) map[string]string {
 		return nil
 	}))
 	messages := messagesInPages(t)
+	maps.Copy(messages, messagesInTasks(t))
 	for _, files := range packages {
 		constants := constantsOf(files)
 		for _, argument := range messageArguments(files) {

@@ -1,12 +1,11 @@
 // Package shopcheck runs handlers of the ticket shop on a model of its database, and checks the data. Start with
 // check.go. damage.go says what right data is, database.go and queries.go are the model, and table.go lists the
-// handlers and situations of the lesson's table.
+// handlers and situations of the lesson's table. exercise.go checks the handler of an exercise.
 package shopcheck
 
 import (
 	"context"
 	"errors"
-	"fmt"
 	"strconv"
 	"strings"
 	"testing"
@@ -17,9 +16,10 @@ import (
 	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/verdict"
 )
 
 // Buy handles one order, and returns nil if it has sold a ticket.
@@ -28,7 +28,7 @@ type Buy func(ctx context.Context, client *redis.Client, db shop.GuardedDB, orde
 // Handler is one way to sell tickets.
 type Handler struct {
 	Name         string                // as a user types it: "stage3"
-	Title        string                // "stage 3"
+	Title        string                // "stage 3"; i18n.Lookup translates it
 	Source       string                // its function, from the root of the repository: "simulations/shop/shop.go:Sell"
 	New          func(process int) Buy // is called once for each process of a run, from 0
 	StockInRedis bool                  // at shop.StockKey
@@ -43,14 +43,15 @@ type Request struct {
 
 // Situation says who buys, what can go wrong, and what the data must look like afterwards.
 type Situation struct {
-	Name, Title string
-	Stock       int
-	Requests    []Request
-	UniqueKey   bool          // the database rejects a second ticket of a buyer
-	MinSales    int           // so many requests must succeed
-	MinTickets  int           // so many tickets must be stored
-	Outage      time.Duration // all commands of Redis fail until then
-	Bounds      appcheck.Bounds
+	Name       string
+	Title      string // i18n.Lookup translates it
+	Stock      int
+	Requests   []Request
+	UniqueKey  bool          // the database rejects a second ticket of a buyer
+	MinSales   int           // so many requests must succeed
+	MinTickets int           // so many tickets must be stored
+	Outage     time.Duration // all commands of Redis fail until then
+	Bounds     appcheck.Bounds
 }
 
 // Explore runs a handler with every schedule of a situation. If no run fails, the result has the trace and the schedule
@@ -62,7 +63,7 @@ func Explore(t *testing.T, h Handler, s Situation) (appcheck.Result, error) {
 	case err != nil || result.Failure != "":
 		return result, err
 	case result.Stopped:
-		return result, errors.New(tooManyRuns)
+		return result, errTooManyRuns
 	case result.Random: // the example may not repeat
 		return result, nil
 	}
@@ -71,13 +72,25 @@ func Explore(t *testing.T, h Handler, s Situation) (appcheck.Result, error) {
 	return result, err
 }
 
-const tooManyRuns = "the handler has too many interleavings to try them all"
+const errTooManyRuns = i18n.Error("the handler has too many interleavings to try them all")
 
 // Replay runs a handler with one schedule.
 func Replay(t *testing.T, h Handler, s Situation, schedule string) (appcheck.Result, error) {
 	result, err := appcheck.Replay(t, s.program(h), s.Bounds, schedule)
 	shortenScripts(result.Trace)
 	return result, err
+}
+
+// Report returns the verdict on a result of Explore, Replay or Check. It omits the trace, which Timeline draws.
+func Report(r appcheck.Result, err error) verdict.Report {
+	if err != nil {
+		return verdict.Report{Verdict: verdict.NotJudged, Reason: err.Error()}
+	}
+	report := verdict.Report{Verdict: verdict.Holds, Schedule: r.Schedule, Schedules: r.Runs}
+	if r.Failure != "" {
+		report.Verdict, report.Violation.Text = verdict.Broken, strings.TrimSpace(r.Failure)
+	}
+	return report
 }
 
 // shortenScripts keeps only the first key of each script, because the shop is not about the inside of a lock.
@@ -125,7 +138,7 @@ func (s Situation) unusualErrors(errs []error) (text string) {
 	for i, err := range errs {
 		usual := errors.Is(err, shop.ErrSoldOut) || errors.Is(err, shop.ErrBusy) || errors.Is(err, shop.ErrHasTicket)
 		if err != nil && !usual && s.MinSales > 0 {
-			text += say("the request of %s has failed: %s", s.Requests[i].Buyer, strconv.Quote(err.Error())) + "\n"
+			text += i18n.Sprintf("the request of %s has failed: %s", s.Requests[i].Buyer, strconv.Quote(err.Error())) + "\n"
 		}
 	}
 	return text
@@ -154,6 +167,3 @@ func Timeline(r appcheck.Result) string {
 	}
 	return text
 }
-
-// say formats a text in the language of the output.
-func say(format string, args ...any) string { return translate.Text(fmt.Sprintf(format, args...)) }

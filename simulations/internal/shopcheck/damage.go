@@ -1,5 +1,7 @@
 package shopcheck
 
+import "redislocklab/simulations/internal/i18n"
+
 // Outcome is the data after a run.
 type Outcome struct {
 	Stock     int
@@ -13,13 +15,14 @@ func (s Situation) Damage(o Outcome) string {
 	sold, tickets := len(o.Tickets), map[string]int{}
 	switch {
 	case sold > s.Stock && s.Stock == 1:
-		return say("%d tickets sold, but there was only 1", sold)
+		return i18n.Sprintf("%d tickets sold, but there was only 1", sold)
 	case sold > s.Stock:
-		return say("%d tickets sold, but there were only %d", sold, s.Stock)
+		return i18n.Sprintf("%d tickets sold, but there were only %d", sold, s.Stock)
 	}
 	for _, buyer := range o.Tickets {
-		if tickets[buyer]++; tickets[buyer] > 1 {
-			return say("%s has 2 tickets, but each buyer may have only 1", buyer)
+		tickets[buyer]++
+		if tickets[buyer] > 1 {
+			return i18n.Sprintf("%s has 2 tickets, but each buyer may have only 1", buyer)
 		}
 	}
 	sales := 0
@@ -28,17 +31,17 @@ func (s Situation) Damage(o Outcome) string {
 			continue
 		}
 		if tickets[request.Buyer] == 0 {
-			return say("a sale to %s was reported, but not stored", request.Buyer)
+			return i18n.Sprintf("a sale to %s was reported, but not stored", request.Buyer)
 		}
 		sales++
 	}
 	switch {
 	case o.Stock != s.Stock-sold:
-		return say("the stock went from %d to %d, but the number of tickets sold is %d", s.Stock, o.Stock, sold)
+		return i18n.Sprintf("the stock went from %d to %d, but the number of tickets sold is %d", s.Stock, o.Stock, sold)
 	case sold < s.MinTickets:
-		return say("a buyer got no ticket, although there was one")
+		return i18n.Text("a buyer got no ticket, although there was one")
 	case sales < s.MinSales:
-		return say("%d of %d requests succeeded, but at least %d must", sales, len(s.Requests), s.MinSales)
+		return i18n.Sprintf("%d of %d requests succeeded, but at least %d must", sales, len(s.Requests), s.MinSales)
 	}
 	return ""
 }

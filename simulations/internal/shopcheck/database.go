@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
 )
 
@@ -60,7 +61,7 @@ func (d *database) end(tx *transaction, commit bool) string {
 	}
 	maps.DeleteFunc(d.locks, func(_ string, owner *transaction) bool { return owner == tx })
 	close(tx.ended)
-	return say("stock %d, sold %d", d.row.stock, len(d.tickets))
+	return i18n.Sprintf("stock %d, sold %d", d.row.stock, len(d.tickets))
 }
 
 // session is the shop.GuardedDB of one process, or one of its transactions.
@@ -86,9 +87,9 @@ func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) erro
 	switch {
 	case s.tx.row == nil && s.tx.tickets == nil: // no other process can notice its end
 	case err != nil:
-		appcheck.Step(ctx, say("roll back"))
+		appcheck.Step(ctx, i18n.Text("roll back"))
 	default:
-		appcheck.Step(ctx, say("commit"))
+		appcheck.Step(ctx, i18n.Text("commit"))
 		appcheck.StepResult(ctx, end(true))
 	}
 	return err
@@ -136,10 +137,10 @@ func (s session) try(st statement) (result any, ok bool, blocker *transaction) {
 		defer s.db.end(tx, true)
 	}
 	if st.condition != nil && !st.condition(tx) {
-		return say("rejected"), false, nil
+		return i18n.Text("rejected"), false, nil
 	}
 	if owner := s.db.locks[st.row]; owner != nil && owner != tx {
-		return say("waits for the row"), false, owner
+		return i18n.Text("waits for the row"), false, owner
 	}
 	if st.row != "" {
 		s.db.locks[st.row] = tx

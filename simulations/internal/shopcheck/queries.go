@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/trace"
 )
 
 func (s session) Stock(ctx context.Context) (stock int, err error) {
-	_, err = s.execute(ctx, statement{description: say("read the stock"), apply: func(tx *transaction) any {
+	_, err = s.execute(ctx, statement{description: i18n.Text("read the stock"), apply: func(tx *transaction) any {
 		stock = s.db.rowIn(tx).stock
 		return stock
 	}})
@@ -19,15 +20,15 @@ func (s session) Stock(ctx context.Context) (stock int, err error) {
 
 func (s session) StockWithVersion(ctx context.Context) (int, int64, error) {
 	var row stockRow
-	_, err := s.execute(ctx, statement{description: say("read the stock"), apply: func(tx *transaction) any {
+	_, err := s.execute(ctx, statement{description: i18n.Text("read the stock"), apply: func(tx *transaction) any {
 		row = s.db.rowIn(tx)
-		return say("%d, version %d", row.stock, row.version)
+		return i18n.Sprintf("%d, version %d", row.stock, row.version)
 	}})
 	return row.stock, row.version, err
 }
 
 func (s session) HasTicket(ctx context.Context, buyer string) (has bool, err error) {
-	_, err = s.execute(ctx, statement{description: say("does %s have a ticket?", buyer), apply: func(tx *transaction) any {
+	_, err = s.execute(ctx, statement{description: i18n.Sprintf("does %s have a ticket?", buyer), apply: func(tx *transaction) any {
 		has = s.db.hasTicket(tx, buyer)
 		return has
 	}})
@@ -36,7 +37,7 @@ func (s session) HasTicket(ctx context.Context, buyer string) (has bool, err err
 
 func (s session) AddTicket(ctx context.Context, buyer string) error {
 	s.workSlowly(ctx)
-	st := statement{description: say("add a ticket for %s", buyer), apply: func(tx *transaction) any {
+	st := statement{description: i18n.Sprintf("add a ticket for %s", buyer), apply: func(tx *transaction) any {
 		tx.tickets = append(tx.tickets, buyer)
 		return nil
 	}}
@@ -67,7 +68,7 @@ func (s session) update(ctx context.Context, description string, condition func(
 func (s session) SetStock(ctx context.Context, stock int) error {
 	s.workSlowly(ctx)
 	always := func(stockRow) bool { return true }
-	_, err := s.update(ctx, say("set the stock to %d", stock), always, func(row *stockRow) any {
+	_, err := s.update(ctx, i18n.Sprintf("set the stock to %d", stock), always, func(row *stockRow) any {
 		row.stock = stock
 		return nil
 	})
@@ -77,7 +78,7 @@ func (s session) SetStock(ctx context.Context, stock int) error {
 func (s session) DecrementStock(ctx context.Context) (bool, error) {
 	s.workSlowly(ctx)
 	left := func(row stockRow) bool { return row.stock > 0 }
-	return s.update(ctx, say("decrement the stock if > 0"), left, func(row *stockRow) any {
+	return s.update(ctx, i18n.Text("decrement the stock if > 0"), left, func(row *stockRow) any {
 		row.stock--
 		return row.stock
 	})
@@ -86,7 +87,7 @@ func (s session) DecrementStock(ctx context.Context) (bool, error) {
 func (s session) SetStockIfVersion(ctx context.Context, stock int, version int64) (bool, error) {
 	s.workSlowly(ctx)
 	unchanged := func(row stockRow) bool { return row.version == version }
-	return s.update(ctx, say("set the stock to %d if version %d", stock, version), unchanged, func(row *stockRow) any {
+	return s.update(ctx, i18n.Sprintf("set the stock to %d if version %d", stock, version), unchanged, func(row *stockRow) any {
 		row.stock = stock
 		row.version++
 		return nil
@@ -98,7 +99,7 @@ func accepts(token int64) func(stockRow) bool {
 }
 
 func (s session) StockWithToken(ctx context.Context, token int64) (stock int, ok bool, err error) {
-	ok, err = s.update(ctx, say("read the stock with token %d", token), accepts(token), func(row *stockRow) any {
+	ok, err = s.update(ctx, i18n.Sprintf("read the stock with token %d", token), accepts(token), func(row *stockRow) any {
 		row.token = token
 		stock = row.stock
 		return stock
@@ -108,7 +109,7 @@ func (s session) StockWithToken(ctx context.Context, token int64) (stock int, ok
 
 func (s session) SetStockWithToken(ctx context.Context, stock int, token int64) (bool, error) {
 	s.workSlowly(ctx)
-	return s.update(ctx, say("set the stock to %d with token %d", stock, token), accepts(token), func(row *stockRow) any {
+	return s.update(ctx, i18n.Sprintf("set the stock to %d with token %d", stock, token), accepts(token), func(row *stockRow) any {
 		row.stock, row.token = stock, token
 		return nil
 	})
@@ -118,7 +119,7 @@ func (s session) SetStockWithToken(ctx context.Context, stock int, token int64) 
 func (s session) workSlowly(ctx context.Context) {
 	if delay := *s.delay; delay > 0 {
 		*s.delay = 0
-		appcheck.Step(ctx, say("work for %s", trace.Seconds(delay)))
+		appcheck.Step(ctx, i18n.Sprintf("work for %s", trace.Seconds(delay)))
 		time.Sleep(delay)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
 )
 
@@ -18,14 +19,14 @@ import (
 func Handlers() []Handler {
 	const folder = "simulations/shop/"
 	return []Handler{
-		{Name: "no-lock", Title: "no lock", Source: folder + "shop.go:Sell", New: shared(withoutLock)},
-		{Name: "mutex", Title: "a local mutex", Source: folder + "locked.go:SellWithMutex", New: withOwnMutex},
-		{Name: "stage3", Title: "the lock of stage 3", Source: folder + "locked.go:SellWithLock", New: shared(OnPlain(shop.SellWithLock))},
-		{Name: "stage5", Title: "the lock of stage 5", Source: folder + "locked.go:SellWithWatchdog", New: shared(OnPlain(shop.SellWithWatchdog))},
-		{Name: "write-token", Title: "a fencing token on writes only", Source: folder + "guarded.go:SellWithTokenOnWrites", New: shared(shop.SellWithTokenOnWrites)},
-		{Name: "token", Title: "a fencing token on reads and writes", Source: folder + "guarded.go:SellWithToken", New: shared(shop.SellWithToken)},
-		{Name: "update", Title: "a conditional update", Source: folder + "guarded.go:SellWithConditionalUpdate", New: shared(withConditionalUpdate)},
-		{Name: "script", Title: "the stock in Redis, with a Lua script", Source: folder + "guarded.go:SellWithScript", New: shared(OnPlain(shop.SellWithScript)), StockInRedis: true},
+		{Name: "no-lock", Title: i18n.Mark("no lock"), Source: folder + "shop.go:Sell", New: shared(withoutLock)},
+		{Name: "mutex", Title: i18n.Mark("a local mutex"), Source: folder + "locked.go:SellWithMutex", New: withOwnMutex},
+		{Name: "stage3", Title: i18n.Mark("the lock of stage 3"), Source: folder + "locked.go:SellWithLock", New: shared(OnPlain(shop.SellWithLock))},
+		{Name: "stage5", Title: i18n.Mark("the lock of stage 5"), Source: folder + "locked.go:SellWithWatchdog", New: shared(OnPlain(shop.SellWithWatchdog))},
+		{Name: "write-token", Title: i18n.Mark("a fencing token on writes only"), Source: folder + "guarded.go:SellWithTokenOnWrites", New: shared(shop.SellWithTokenOnWrites)},
+		{Name: "token", Title: i18n.Mark("a fencing token on reads and writes"), Source: folder + "guarded.go:SellWithToken", New: shared(shop.SellWithToken)},
+		{Name: "update", Title: i18n.Mark("a conditional update"), Source: folder + "guarded.go:SellWithConditionalUpdate", New: shared(withConditionalUpdate)},
+		{Name: "script", Title: i18n.Mark("the stock in Redis, with a Lua script"), Source: folder + "guarded.go:SellWithScript", New: shared(OnPlain(shop.SellWithScript)), StockInRedis: true},
 	}
 }
 
@@ -59,11 +60,11 @@ func Situations() []Situation {
 	both, slow := Requests("Ann", "Bob"), Requests("Ann", "Bob")
 	slow[0].Works, slow[1].Arrives = 15*time.Second, 11*time.Second
 	return []Situation{
-		{Name: "simultaneous", Title: "simultaneous requests", Stock: 1, Requests: both, MinSales: 1, Bounds: Within(0, 0)},
-		{Name: "slow", Title: "slow work", Stock: 1, Requests: slow, MinSales: 1, Bounds: Within(0, 0)},
-		{Name: "pause", Title: "a long pause", Stock: 1, Requests: both, Bounds: Within(1, 0)},
-		{Name: "crash", Title: "a crash", Stock: 1, Requests: both, Bounds: Within(0, appcheck.Crash)},
-		{Name: "failover", Title: "a failover of Redis", Stock: 1, Requests: both, Bounds: Within(0, appcheck.Failover)},
+		{Name: "simultaneous", Title: i18n.Mark("simultaneous requests"), Stock: 1, Requests: both, MinSales: 1, Bounds: Within(0, 0)},
+		{Name: "slow", Title: i18n.Mark("slow work"), Stock: 1, Requests: slow, MinSales: 1, Bounds: Within(0, 0)},
+		{Name: "pause", Title: i18n.Mark("a long pause"), Stock: 1, Requests: both, Bounds: Within(1, 0)},
+		{Name: "crash", Title: i18n.Mark("a crash"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Crash)},
+		{Name: "failover", Title: i18n.Mark("a failover of Redis"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Failover)},
 	}
 }
 
@@ -95,8 +96,6 @@ func FindSituation(name string) (Situation, error) {
 	return find("CASE", name, Situations(), func(s Situation) string { return s.Name })
 }
 
-const unknownName = "%s must be one of: %s"
-
 func find[T any](variable, name string, all []T, nameOf func(T) string) (found T, err error) {
 	var names []string
 	for _, item := range all {
@@ -105,5 +104,5 @@ func find[T any](variable, name string, all []T, nameOf func(T) string) (found T
 	if i := slices.Index(names, strings.ToLower(name)); i >= 0 {
 		return all[i], nil
 	}
-	return found, fmt.Errorf(unknownName, variable, strings.Join(names, ", "))
+	return found, i18n.Errorf("%s must be one of: %s", variable, strings.Join(names, ", "))
 }

@@ -1,46 +1,81 @@
-//go:build unix && exercises
+//go:build unix
 
 package postgres
 
 import (
+	"encoding/json"
 	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/shopcheck"
-	exercise10 "redislocklab/simulations/shop/exercise10"
-	exercise11 "redislocklab/simulations/shop/exercise11"
-	exercise12 "redislocklab/simulations/shop/exercise12"
-	exercise13 "redislocklab/simulations/shop/exercise13"
-	exercise14 "redislocklab/simulations/shop/exercise14"
-	exercise9 "redislocklab/simulations/shop/exercise9"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
+	"redislocklab/simulations/workshop"
 )
 
-// Each test needs an -overlay from testdata, which replaces a reader's solutions by the starters or by the answers.
-
-func exerciseHandler(t *testing.T, e shopcheck.Exercise) shopcheck.Handler {
-	buy := map[int]any{9: exercise9.Buy, 10: exercise10.Buy, 11: exercise11.Buy, 12: exercise12.Buy, 13: exercise13.Buy, 14: exercise14.Buy}
-	h, err := e.Handler(func(int) any { return buy[e.Number] })
-	require.NoError(t, err)
-	h.Name = fmt.Sprint("exercise", e.Number)
-	return h
-}
-
 func TestStartersOnRealServers(t *testing.T) {
-	pg := pgtest.Start(t)
-	for _, e := range shopcheck.Exercises() {
+	forEachExercise(t, ".starter", func(pg *pgtest.Server, e *shopcheck.Exercise, h shopcheck.Handler) {
 		s, err := e.FindSituation(e.FailsIn)
 		require.NoError(t, err)
-		require.True(t, replayCounterexample(t, pg, exerciseHandler(t, e), s), e.Number)
-	}
+		require.True(t, replayCounterexample(t, pg, h, s), h.Name)
+	})
 }
 
 func TestAnswersWithFiftyBuyers(t *testing.T) {
-	pg := pgtest.Start(t)
-	for _, e := range shopcheck.Exercises() {
-		h := exerciseHandler(t, e)
+	forEachExercise(t, ".answer", func(pg *pgtest.Server, _ *shopcheck.Exercise, h shopcheck.Handler) {
 		t.Run(h.Name, func(t *testing.T) { sellToFifty(t, pg, h) })
+	})
+}
+
+// buyOf has the function Buy of each exercise, by its number. It is nil unless rebuild has added the exercises.
+var buyOf map[int]any
+
+// forEachExercise calls test with the version of each handler that has this suffix.
+func forEachExercise(t *testing.T, suffix string, test func(*pgtest.Server, *shopcheck.Exercise, shopcheck.Handler)) {
+	if buyOf == nil {
+		rebuild(t, suffix)
+		return
 	}
+	pg := pgtest.Start(t)
+	for _, e := range workshop.All() {
+		if !e.IsHandler() {
+			continue
+		}
+		h, err := e.Shop().Handler(func(int) any { return buyOf[e.Number] })
+		require.NoError(t, err)
+		h.Name = fmt.Sprint("exercise", e.Number)
+		test(pg, e.Shop(), h)
+	}
+}
+
+// rebuild runs t again, in a program that imports the exercises. An overlay adds a file that sets buyOf, and replaces a
+// reader's solutions by the files with the suffix.
+func rebuild(t *testing.T, suffix string) {
+	pgtest.Require(t)
+	source, overlay := filepath.Join(t.TempDir(), "source"), filepath.Join(t.TempDir(), "overlay.json")
+	replace := map[string]string{"generated_test.go": source}
+	var imports, entries string
+	for _, e := range workshop.All() {
+		if !e.IsHandler() {
+			continue
+		}
+		file := filepath.Join("../../..", e.Folder, e.File())
+		replace[file] = file + suffix
+		imports += fmt.Sprintf("import exercise%d %q\n", e.Number, "redislocklab/"+e.Folder)
+		entries += fmt.Sprintf("%d: exercise%[1]d.Buy, ", e.Number)
+	}
+	code := fmt.Sprintf("package postgres\n%sfunc init() { buyOf = map[int]any{%s} }\n", imports, entries)
+	require.NoError(t, os.WriteFile(source, []byte(code), 0o644))
+	text, err := json.Marshal(map[string]any{"Replace": replace})
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(overlay, text, 0o644))
+
+	output, err := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay,
+		"-run", "^"+t.Name()+"$", "-count=1", "-parallel=8", "-v", ".").CombinedOutput()
+	t.Logf("%s", output)
+	require.NoError(t, err)
 }

@@ -14,15 +14,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 )
 
 // Steps are recognized by their English descriptions.
-func init() { translate.Use("en") }
+func init() { i18n.Use("en") }
 
 // replayCounterexample explores a handler in a situation, and reports whether a run fails. If so, a subtest replays
 // that run on real servers. The subtest is parallel, because leases take real time.

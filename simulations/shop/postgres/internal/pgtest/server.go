@@ -43,14 +43,20 @@ done
 cd / && rm -rf "$dir"
 `
 
-// Start starts a server that ends with t. It skips t in short mode. Without PostgreSQL, t is skipped, or fails if
-// REQUIRE_POSTGRES=1.
-func Start(t *testing.T) *Server {
+// Require returns the folder of the programs of PostgreSQL. It skips t in short mode. Without PostgreSQL, t is skipped,
+// or fails if REQUIRE_POSTGRES=1.
+func Require(t *testing.T) string {
 	t.Helper()
 	if testing.Short() {
 		t.Skip("starts a PostgreSQL server")
 	}
-	bin, owner := programs(t), unprivilegedUser(t)
+	return programs(t)
+}
+
+// Start calls Require, and starts a server that ends with t.
+func Start(t *testing.T) *Server {
+	t.Helper()
+	bin, owner := Require(t), unprivilegedUser(t)
 	s := &Server{dir: newFolder(t, owner), password: rand.Text()}
 
 	cmd := exec.Command("sh", "-c", supervisorScript, "supervisor", bin, s.dir)

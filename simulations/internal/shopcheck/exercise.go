@@ -3,13 +3,46 @@ package shopcheck
 import (
 	"cmp"
 	"context"
-	"errors"
 	"strings"
 	"testing"
 
+	"github.com/redis/go-redis/v9"
+
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/shop"
 )
+
+// HandlerFile is the file of an exercise that the reader edits.
+const HandlerFile = "handler.go"
+
+// Exercise says what the handler of an exercise must survive. It is part of the exercise's entry in package workshop,
+// and reaches the child process as JSON.
+type Exercise struct {
+	FailsIn     string      // the first situation in which the starter fails
+	OnePerBuyer bool        // a buyer can click twice
+	Guarded     bool        // the database has conditional writes and a unique key, and a lease can end during a sale
+	Extra       []Situation // for the near misses of this exercise
+}
+
+// Handler returns the reader's handler. start initializes the package of a process, and returns its function Buy. The
+// error says which type that must have.
+func (e Exercise) Handler(start func(process int) any) (Handler, error) {
+	if e.Guarded {
+		return handlerOf(start, "shop.GuardedDB", func(buy buyOn[shop.GuardedDB]) Buy { return buy })
+	}
+	return handlerOf(start, "shop.DB", OnPlain)
+}
+
+type buyOn[DB any] = func(context.Context, *redis.Client, DB, shop.Order) error
+
+func handlerOf[F any](start func(process int) any, database string, adapt func(F) Buy) (Handler, error) {
+	if _, ok := start(0).(F); !ok {
+		return Handler{}, i18n.Errorf("the exercise needs func Buy(context.Context, *redis.Client, %s, shop.Order) error", database)
+	}
+	return Handler{New: func(process int) Buy { return adapt(start(process).(F)) }}, nil
+}
 
 // situationMark separates a schedule from its situation: "AAcBB-crash". A schedule without it is for Exercise.FailsIn.
 const situationMark = "-"
@@ -44,7 +77,7 @@ func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (res
 		result, err = appcheck.Replay(t, program, s.Bounds, steps)
 	}
 	if result.Stopped {
-		return result, errors.New(tooManyRuns)
+		return result, errTooManyRuns
 	}
 	shortenScripts(result.Trace)
 	if result.Schedule != "" && s.Name != e.FailsIn {
@@ -53,15 +86,13 @@ func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (res
 	return result, err
 }
 
-const stillLocked = "%s is still locked after the last request has ended"
-
 // requireUnlock also fails a run that leaves the key of one of the lab's locks behind.
 func requireUnlock(program appcheck.Program) appcheck.Program {
 	return func(run *appcheck.Run) {
 		program(run)
 		keys := run.Redis().Keys(context.Background(), "lock:{*}").Val()
 		if len(keys) > 0 && !run.Failed() {
-			run.Fail(say(stillLocked, keys[0]))
+			run.Fail(i18n.Sprintf("%s is still locked after the last request has ended", keys[0]))
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package shopcheck
+package workshop
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/shop"
 	lua "redislocklab/stage3_lua"
 )
@@ -22,7 +23,7 @@ func locked(ctx context.Context, client *redis.Client, work func() error) error 
 	return work()
 }
 
-func write(ctx context.Context, tx shop.Tx, stock int, buyer string) error {
+func sellOne(ctx context.Context, tx shop.Tx, stock int, buyer string) error {
 	if stock == 0 {
 		return shop.ErrSoldOut
 	}
@@ -30,8 +31,8 @@ func write(ctx context.Context, tx shop.Tx, stock int, buyer string) error {
 }
 
 // sellsAnyway sells without the lock after five attempts that it does not accept as an answer.
-func sellsAnyway(retries func(error) bool) Buy {
-	return OnPlain(func(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order) error {
+func sellsAnyway(retries func(error) bool) shopcheck.Buy {
+	return shopcheck.OnPlain(func(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order) error {
 		for range 5 {
 			if err := shop.SellWithLock(ctx, client, db, order); err == nil || !retries(err) {
 				return err
@@ -46,13 +47,13 @@ func TestNearMisses(t *testing.T) {
 	for _, c := range []struct {
 		exercise  int
 		situation string
-		buy       Buy
+		buy       shopcheck.Buy
 	}{
 		{9, "late", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
 			stock, _ := db.Stock(ctx)
 			return locked(ctx, client, func() error {
 				time.Sleep(time.Millisecond)
-				return write(ctx, db, stock, order.Buyer)
+				return sellOne(ctx, db, stock, order.Buyer)
 			})
 		}},
 		{10, "late", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
@@ -60,7 +61,7 @@ func TestNearMisses(t *testing.T) {
 				return locked(ctx, client, func() error {
 					time.Sleep(time.Second)
 					stock, _ := tx.Stock(ctx)
-					return write(ctx, tx, stock, order.Buyer)
+					return sellOne(ctx, tx, stock, order.Buyer)
 				})
 			})
 		}},
@@ -68,7 +69,7 @@ func TestNearMisses(t *testing.T) {
 			if client.SAdd(ctx, "buyers", order.Buyer).Val() == 0 {
 				return shop.ErrHasTicket
 			}
-			return shop.SellWithLock(ctx, client, Plain(db), order)
+			return shop.SellWithLock(ctx, client, shopcheck.Plain(db), order)
 		}},
 		{12, "dead-holder", sellsAnyway(func(err error) bool { return err == shop.ErrBusy })},
 		{12, "outage", sellsAnyway(func(err error) bool { return err != shop.ErrBusy && err != shop.ErrSoldOut })},
@@ -82,13 +83,14 @@ func TestNearMisses(t *testing.T) {
 			})
 		}},
 	} {
-		e := Exercises()[c.exercise-9]
+		e := All()[c.exercise-1].shop
+		handler := shopcheck.Handler{New: func(int) shopcheck.Buy { return c.buy }}
 		s, err := e.FindSituation(c.situation)
 		require.NoError(t, err)
-		result, err := Explore(t, Handler{New: shared(c.buy)}, s)
+		result, err := shopcheck.Explore(t, handler, s)
 		require.NoError(t, err)
 		require.NotEmpty(t, result.Failure, "exercise %d, %s", c.exercise, c.situation)
-		again, err := e.Check(t, Handler{New: shared(c.buy)}, s, result.Schedule)
+		again, err := e.Check(t, handler, s, result.Schedule)
 		require.NoError(t, err)
 		require.Equal(t, result.Failure, again.Failure)
 	}

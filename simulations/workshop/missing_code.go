@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 )
 
@@ -32,7 +33,7 @@ func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
 				line := fmt.Sprintf("%s/%s:%d", e.Folder, name, set.Position(position).Line)
 				all = append(all, line)
 				if !unlocked[mutex] {
-					missing = append(missing, fmt.Sprintf("%s, in %s: %s is locked here, and %s never unlocks it.", line, function.Name.Name, mutex, function.Name.Name))
+					missing = append(missing, i18n.Sprintf("%s, in %s: %s is locked here, and %s never unlocks it.", line, function.Name.Name, mutex, function.Name.Name))
 				}
 			}
 		}
@@ -42,7 +43,8 @@ func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
 		return slices.Min(missing)
 	case len(all) > 0 && staysLocked:
 		slices.Sort(all)
-		return "Does every return path of the function unlock the mutex that is locked at " + strings.Join(all, ", ") + "? And does no goroutine of an earlier call still hold it?"
+		return i18n.Sprintf("Does every return path of the function unlock the mutex that is locked at %s? "+
+			"And does no goroutine of an earlier call still hold it?", strings.Join(all, ", "))
 	}
 	return ""
 }
@@ -66,4 +68,22 @@ func mutexCalls(function *ast.FuncDecl) (locked map[string]token.Pos, unlocked m
 		}
 	}
 	return locked, unlocked
+}
+
+// hasContext reports whether the files define a method Context() context.Context. A method with another name or
+// result compiles, but the judge does not know that it reports a loss.
+func hasContext(files userlock.Files) bool {
+	for name, text := range files {
+		file, err := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
+		if err != nil {
+			continue // a script
+		}
+		for _, decl := range file.Decls {
+			method, ok := decl.(*ast.FuncDecl)
+			if ok && method.Recv != nil && method.Name.Name == "Context" && types.ExprString(method.Type) == "func() context.Context" {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -1,17 +1,19 @@
-package workshop
+// Package task reads the task of an exercise from the comment at the top of its starter.
+package task
 
 import (
 	"go/doc/comment"
 	"strings"
 )
 
-// Task returns the comment at the top of the starter in Markdown, without its title. Each paragraph and each rule is
-// one line.
-func (e Exercise) Task(root string) (string, error) {
-	starter, err := readText(e.path(root, e.file()+".starter"))
-	if err != nil {
-		return "", err
-	}
+// Block is a paragraph, or a list of rules. Each text is one line, and a message of the catalogue.
+type Block struct {
+	Paragraph string
+	Rules     []string
+}
+
+// Parse returns the blocks that follow the title.
+func Parse(starter []byte) (blocks []Block) {
 	var head strings.Builder
 	for line := range strings.Lines(string(starter)) {
 		text, isComment := strings.CutPrefix(line, "//")
@@ -20,18 +22,18 @@ func (e Exercise) Task(root string) (string, error) {
 		}
 		head.WriteString(text)
 	}
-	task := ""
 	for i, block := range new(comment.Parser).Parse(head.String()).Content {
 		if list, ok := block.(*comment.List); ok {
+			var rules []string
 			for _, item := range list.Items {
-				task += "- " + oneLine(item.Content...) + "\n"
+				rules = append(rules, oneLine(item.Content...))
 			}
-			task += "\n"
+			blocks = append(blocks, Block{Rules: rules})
 		} else if i > 0 {
-			task += oneLine(block) + "\n\n"
+			blocks = append(blocks, Block{Paragraph: oneLine(block)})
 		}
 	}
-	return task, nil
+	return blocks
 }
 
 func oneLine(blocks ...comment.Block) string {

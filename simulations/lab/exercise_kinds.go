@@ -1,0 +1,189 @@
+package lab
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/workshop"
+)
+
+// exerciseKind has all that differs between the output for a lock and that for a handler of the shop.
+type exerciseKind struct {
+	printed, untouched, done string // messages of make exercise
+	same, fails, asGood      string // messages of make compare
+
+	line    func(workshop.Exercise, userlock.Finding) string      // of a check, in the list
+	run     func(userlock.Finding) string                         // that decides
+	remarks func(*Lab, workshop.Exercise, userlock.Judged) string // on what was not tried, and on the cost
+}
+
+var lockExercise = exerciseKind{
+	printed:   i18n.Mark("Your lock has printed in this run:"),
+	untouched: i18n.Mark("This is expected, because you have not changed the lock yet. TODO marks the place to change: %s, line %d."),
+	done:      i18n.Mark("Done. The lock holds within these bounds. Larger ones were not tried."),
+	same:      i18n.Mark("Your lock is the same as the answer, except for comments."),
+	fails:     i18n.Mark("Your lock does not pass the exercise yet: `%s` shows why."),
+	asGood:    i18n.Mark("Your lock is as good as the answer: no race shows a difference."),
+	line:      checkLine,
+	run:       violation,
+	remarks:   (*Lab).lockRemarks,
+}
+
+var handlerExercise = exerciseKind{
+	printed:   i18n.Mark("Your handler has printed in this run:"),
+	untouched: i18n.Mark("This is expected, because you have not changed the handler yet. TODO marks the place to change: %s, line %d."),
+	done:      i18n.Mark("Done. The data is right in these situations. Their bounds are in simulations/docs/exercises.md."),
+	same:      i18n.Mark("Your handler is the same as the answer, except for comments."),
+	fails:     i18n.Mark("Your handler does not pass the exercise yet: `%s` shows why."),
+	asGood:    i18n.Mark("Your handler passes the same checks as the answer."),
+	line:      situationLine,
+	run:       sales,
+	remarks:   (*Lab).handlerRemarks,
+}
+
+func kindOf(e workshop.Exercise) exerciseKind {
+	if e.IsHandler() {
+		return handlerExercise
+	}
+	return lockExercise
+}
+
+// checkLine names a race, an exploration or a group of rules, with its verdict.
+func checkLine(e workshop.Exercise, f userlock.Finding) string {
+	result, check := f.Verdict.Word(), checkName(e, f)
+	switch {
+	case f.Verdict == "":
+		result = i18n.Text("ended")
+	case f.Verdict != verdict.Holds:
+	case f.Rules == 1:
+		check = i18n.Sprintf("%s, 1 rule", check)
+	case f.Rules > 1:
+		check = i18n.Sprintf("%s, %d rules", check, f.Rules)
+	case f.Schedules > 0:
+		const newLine = "\n        "
+		check += newLine + i18n.Sprintf("%s schedules; each keeps these promises:", drawing.Thousands(f.Schedules)) + newLine + list(f.Checked)
+		if f.Bounds != nil && f.Bounds.OnlyCrashes && slices.Contains(f.Checked, judge.NoOrphan) {
+			check += newLine + noOrphanMeans()
+		}
+	}
+	return firstLines(drawing.Pad(7, result)+" "+check, 99)
+}
+
+// checkName returns the step of a finding in the language of the output.
+func checkName(e workshop.Exercise, f userlock.Finding) string {
+	for i := range e.Steps {
+		if f.Step == workshop.RulesOfStep(i+1) {
+			return i18n.Sprintf("the rules of step %d", i+1)
+		}
+	}
+	if f.Race != "" || e.IsHandler() { // the reader types these names
+		return f.Step
+	}
+	return i18n.Lookup(f.Step)
+}
+
+// violation shows the run of a finding, and the rule or the promise that it breaks.
+func violation(f userlock.Finding) string {
+	switch {
+	case f.Rule != "":
+		text := "\n" + i18n.Sprintf("The rule: %s", f.Rule) + "\n\n" + runBlock(f.Story)
+		if f.Transcript != "" {
+			text += "\n" + i18n.Text("The last commands, replies and results:") + "\n\n" + markdown.Fence("text", foldTranscript(f.Transcript))
+		}
+		if f.Asked != "" {
+			text += "\n" + i18n.Sprintf("The check is in simulations/%s.", f.Asked) + "\n"
+		}
+		return text
+	case f.Invariant.Meaning() != "":
+		meaning := f.Invariant.Meaning()
+		if f.Run != nil {
+			meaning = f.Invariant.MeaningIn(f.Run.Trace)
+		}
+		return "\n" + runBlock(f.Story) + "\n" + i18n.Sprintf("%s means: %s", f.Invariant, meaning) + "\n"
+	case f.Verdict == verdict.NotJudged && f.Run != nil && f.Run.Lacks != "":
+		return "\n" + i18n.Sprintf("The simulated Redis does not support %s. Solve the exercise without that.", f.Run.Lacks) + "\n"
+	case f.Verdict == verdict.NotOffered:
+		return "\n" + f.Story
+	}
+	return "\n" + runBlock(f.Story)
+}
+
+// foldTranscript continues long lines below their command, because their end has the reply.
+func foldTranscript(transcript string) (text string) {
+	const indent = len("    0s A    ")
+	for line := range strings.Lines(transcript) {
+		if drawing.Width(line) <= markdown.Width-2 {
+			text += line
+			continue
+		}
+		folded := strings.TrimSuffix(drawing.Fill(markdown.Width-4-indent, line[indent:]), "\n")
+		text += line[:indent] + strings.ReplaceAll(folded, "\n", "\n"+strings.Repeat(" ", indent+2)) + "\n"
+	}
+	return text
+}
+
+// lockRemarks says what a solved exercise has not shown, and what its lock costs.
+func (l *Lab) lockRemarks(e workshop.Exercise, j userlock.Judged) (text string) {
+	if !j.Done() {
+		return ""
+	}
+	if !slices.ContainsFunc(e.Orders, func(b explorer.Bounds) bool { return b.Expiries >= 0 }) {
+		stage := commands.Stage(cmp.Or(e.Answer, e.From))
+		text += i18n.Sprintf("Not tried: a lease that ends while its holder is slow. In that case the lock still breaks, "+
+			"like stage %s: `%s`. A later stage fixes this.", stage, commands.Make("explore", stage)) + "\n\n"
+	}
+	for _, f := range j.Findings {
+		if f.Race != e.Race || e.Answer == "" {
+			continue
+		}
+		answer, err := l.playRace(e.Race, e.Answer)
+		if err == nil && f.Commands > answer.Trace.Commands() {
+			text += i18n.Sprintf("In %s, your lock sends %d commands, and %s sends %d.", e.Race, f.Commands, e.Answer, answer.Trace.Commands()) + "\n\n"
+		}
+	}
+	return text
+}
+
+// situationLine names a situation, with its verdict.
+func situationLine(e workshop.Exercise, f userlock.Finding) string {
+	situation, err := e.Shop().FindSituation(f.Step)
+	if err != nil { // the handler was refused before the first one
+		return ""
+	}
+	result, runs := f.Verdict.Word(), ""
+	switch f.Verdict {
+	case verdict.Holds:
+		runs = countSchedules(f.Schedules)
+	case verdict.NotJudged, "":
+		result = i18n.Text("ended")
+	}
+	line := drawing.Pad(8, result) + drawing.Pad(13, f.Step) + drawing.Pad(41, i18n.Lookup(situation.Title)) + runs
+	return strings.TrimRight(line, " ") + "\n"
+}
+
+// sales shows the run of a situation, or says why there is none.
+func sales(f userlock.Finding) string {
+	if f.Reason != "" {
+		return noResult(f.Reason)
+	}
+	return "\n" + markdown.Fence("text", f.Message)
+}
+
+// handlerRemarks says what the situations of an exercise leave out.
+func (*Lab) handlerRemarks(e workshop.Exercise, _ userlock.Judged) string {
+	if e.Shop().Guarded {
+		return i18n.Text("Not tried: a failover of Redis, and errors of the database.") + "\n\n"
+	}
+	all := workshop.All()
+	first := slices.IndexFunc(all, func(e workshop.Exercise) bool { return e.IsHandler() && e.Shop().Guarded })
+	return i18n.Sprintf("Not tried: a pause beyond the lease. Exercise %d adds it.", all[first].Number) + "\n\n"
+}

@@ -1,0 +1,61 @@
+package lab
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/workshop"
+)
+
+// shopExerciseTable lists the exercises of the shop with their mistakes.
+func shopExerciseTable([]string) (string, error) {
+	text := i18n.Text("| command | the handler |") + "\n|---|---|\n"
+	for _, e := range workshop.All() {
+		if e.IsHandler() {
+			text += fmt.Sprintf("| `%s` | %s |\n", exerciseCommand(e), i18n.Lookup(e.Mistake))
+		}
+	}
+	return text, nil
+}
+
+// optionalLockTable lists the optional locks with their mistakes. Its links are for a page in simulations/docs.
+func optionalLockTable([]string) (string, error) {
+	text := i18n.Text("| command | file | bug |") + "\n|---|---|---|\n"
+	for _, e := range workshop.Exercises() {
+		if e.Optional {
+			text += fmt.Sprintf("| `%s` | [%s/%s](../../%s/%[3]s) | %[5]s |\n",
+				exerciseCommand(e), path.Base(e.Folder), e.File(), e.Folder, i18n.Lookup(e.Mistake))
+		}
+	}
+	return text, nil
+}
+
+// situationTable says which exercises of the shop try each situation.
+func situationTable([]string) (string, error) {
+	var names []string
+	triedBy := map[string][]string{}
+	for _, e := range workshop.All() {
+		if !e.IsHandler() {
+			continue
+		}
+		for _, s := range e.Shop().Situations() {
+			if triedBy[s.Name] == nil {
+				names = append(names, s.Name)
+			}
+			triedBy[s.Name] = append(triedBy[s.Name], fmt.Sprint(e.Number))
+		}
+	}
+	text := i18n.Text("| situations | exercises |") + "\n|---|---|\n"
+	var row []string // situations that the same exercises try
+	for i, name := range names {
+		row = append(row, "`"+name+"`")
+		if i+1 == len(names) || !slices.Equal(triedBy[name], triedBy[names[i+1]]) {
+			text += fmt.Sprintf("| %s | %s |\n", strings.Join(row, ", "), strings.Join(triedBy[name], ", "))
+			row = nil
+		}
+	}
+	return text, nil
+}
