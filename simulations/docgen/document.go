@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/markdown"
 )
 
 // A block stands between two comments. The first one names its kind and its arguments:
@@ -64,9 +63,6 @@ func (g *Generator) withNewBlocks(path, before string) (after string, err error)
 		text, fault := g.renderBlock(strings.Fields(parts[2]))
 		if fault != nil && err == nil {
 			err = fmt.Errorf("%s: %s: %w", path, strings.TrimSpace(parts[1]), fault)
-		}
-		if g.pictures != nil { // the terminal translates what it shows
-			text = markdown.Translate(text)
 		}
 		return parts[1] + text + parts[4]
 	})

@@ -14,7 +14,6 @@ import (
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/trace"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -33,7 +32,7 @@ func describeRun(name, lock, result, timeline string) string {
 // begin with a space.
 func runBlock(run string) string {
 	wrapped := ""
-	for line := range strings.Lines(translate.Lines(run)) {
+	for line := range strings.Lines(run) {
 		if line[0] != ' ' && drawing.Width(strings.TrimSuffix(line, "\n")) > markdown.Width-2 {
 			line = markdown.Wrap(line)
 		}
@@ -42,9 +41,9 @@ func runBlock(run string) string {
 	return markdown.Fence("text", wrapped)
 }
 
-// explain returns the text of an error in the language of the output, for a terminal.
+// explain returns the text of an error, wrapped for a terminal.
 func explain(err error) (text string) {
-	for line := range strings.Lines(translate.Lines(err.Error())) {
+	for line := range strings.Lines(err.Error()) {
 		if drawing.Width(strings.TrimSuffix(line, "\n")) > markdown.Width {
 			line = drawing.Fill(markdown.Width, line)
 		}

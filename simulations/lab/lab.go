@@ -146,7 +146,8 @@ func (l *Lab) path(name string) string {
 
 // print prints Markdown.
 func (l *Lab) print(text string) error {
-	return l.printRendered(markdown.Render(commands.ForCaller(text), l.colours))
+	_, err := io.WriteString(l.Out, markdown.Render(commands.ForCaller(text), l.colours))
+	return err
 }
 
 // interactive reports whether a person reads the output and types the input.

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"io"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -78,7 +79,7 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	case "change":
 		return l.printSections(solution)
 	}
-	if err := l.printRendered(markdown.Render(problem, l.colours)); err != nil {
+	if _, err := io.WriteString(l.Out, markdown.Render(problem, l.colours)); err != nil {
 		return err
 	}
 	switch {
@@ -98,7 +99,7 @@ func (l *Lab) printSections(text string) error {
 		if l.pager != nil && !l.pager.Fits(text) {
 			l.pager.Pause()
 		}
-		if err := l.printRendered(text); err != nil {
+		if _, err := io.WriteString(l.Out, text); err != nil {
 			return err
 		}
 	}

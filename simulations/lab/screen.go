@@ -8,7 +8,6 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/terminal"
-	"redislocklab/simulations/translate"
 )
 
 // prepareScreen says what the command is doing until it prints something. If a person reads the output and can
@@ -17,16 +16,12 @@ func (l *Lab) prepareScreen(c commands.Command) {
 	if c.Busy != "" {
 		l.showBusy(i18n.Lookup(c.Busy))
 	}
-	if c.OwnScreen {
-		l.Out = progressCleaner{l.Out, l}
-		return
-	}
-	if l.interactive() {
+	if !c.OwnScreen && l.interactive() {
 		columns, rows := terminal.Size(l.Out.(*os.File))
 		l.pager = &terminal.Pager{Out: l.Out, In: bufio.NewReader(l.In), Columns: columns, Rows: rows, Prompt: i18n.Text(prompt)}
 		l.Out = l.pager
 	}
-	l.Out = translator{progressCleaner{l.Out, l}}
+	l.Out = progressCleaner{l.Out, l}
 }
 
 const prompt = "Enter continues; q and Enter quits. "
@@ -42,24 +37,4 @@ func (c progressCleaner) Write(text []byte) (int, error) {
 		c.lab.showProgress("")
 	}
 	return c.Writer.Write(text)
-}
-
-// translator translates whole lines.
-type translator struct{ io.Writer }
-
-func (t translator) Write(text []byte) (int, error) {
-	if _, err := io.WriteString(t.Writer, translate.Lines(string(text))); err != nil {
-		return 0, err
-	}
-	return len(text), nil
-}
-
-// printRendered prints a text that markdown.Render has translated, with code that stays as it is.
-func (l *Lab) printRendered(text string) error {
-	out := l.Out
-	if t, ok := out.(translator); ok {
-		out = t.Writer
-	}
-	_, err := io.WriteString(out, text)
-	return err
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 )
 
 func TestFoldLineKeepsEveryWord(t *testing.T) {
@@ -48,6 +48,28 @@ func TestVerdictsAreColoured(t *testing.T) {
 	}
 }
 
+func TestChineseVerdictsAreColoured(t *testing.T) {
+	i18n.Use("zh")
+	t.Cleanup(func() { i18n.Use("") })
+	for line, want := range map[string]string{
+		"  通过    owner-only":          "  [32m通过]    owner-only",
+		"gc-pause  未通过 未通过 通过   通过\n": "gc-pause  [31m未通过] [31m未通过] [32m通过]   [32m通过]\n",
+		"gc-pause（stage2）：未通过":        "gc-pause（stage2）：[31m未通过]",
+		"通过了故障场景":                     "通过了故障场景",
+		"未通过的后果":                      "未通过的后果",
+	} {
+		require.Equal(t, want, strings.NewReplacer("\x1b[0m", "]", "\x1b", "").Replace(Colours(true).Verdicts(line)))
+	}
+}
+
+func TestRenderDoesNotTranslate(t *testing.T) {
+	const page = "# race\n\nrace\n\n| race | holds |\n\n```text\nBROKEN\n```\n"
+	english := Render(page, false)
+	i18n.Use("zh")
+	t.Cleanup(func() { i18n.Use("") })
+	require.Equal(t, english, Render(page, false))
+}
+
 func TestCodeAtTheStartOfALineStaysInItsParagraph(t *testing.T) {
 	require.Equal(t, "Let time.AfterFunc cancel the context.\n", Render("Let\n`time.AfterFunc` cancel the context.\n", false))
 	require.Equal(t, "Text\n  code\n", Render("Text\n```text\ncode\n```\n", false))
@@ -62,18 +84,17 @@ func TestWideTablesFitTheScreen(t *testing.T) {
 }
 
 func TestTranslateLeavesSourceCode(t *testing.T) {
-	translate.Add(translate.Table{"the lease ends": "锁过期", "race": "故障场景", "BROKEN": "出错", "holds": "通过"})
-	translate.Use("zh")
-	t.Cleanup(func() { translate.Use("") })
+	i18n.Use("zh")
+	t.Cleanup(func() { i18n.Use("") })
 	for english, want := range map[string]string{
-		"- the lease ends\n":                           "- 锁过期\n",
-		"| race | 1 |\n|---|---|\n| x | BROKEN |\n":    "| 故障场景 | 1 |\n|---|---|\n| x | 出错 |\n",
-		"```text\nthe lease ends\nBROKEN  x\n```\n":    "```text\n锁过期\n出错    x\n```\n",
-		"```go\nthe lease ends\n```\nthe lease ends\n": "```go\nthe lease ends\n```\n锁过期\n",
-		"```diff\n| race |\nBROKEN\n```\n":             "```diff\n| race |\nBROKEN\n```\n",
+		"- the end of the lease\n":                                 "- 锁过期\n",
+		"| race | 1 |\n|---|---|\n| x | BROKEN |\n":                "| 故障场景 | 1 |\n|---|---|\n| x | 未通过 |\n",
+		"```text\nthe end of the lease\nBROKEN  x\n```\n":          "```text\n锁过期\n未通过  x\n```\n",
+		"```go\nthe end of the lease\n```\nthe end of the lease\n": "```go\nthe end of the lease\n```\n锁过期\n",
+		"```diff\n| race |\nBROKEN\n```\n":                         "```diff\n| race |\nBROKEN\n```\n",
 	} {
 		require.Equal(t, want, Translate(english))
 	}
-	translate.Use("")
+	i18n.Use("")
 	require.Equal(t, "| race | BROKEN |\n", Translate("| race | BROKEN |\n"))
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
 )
 
 // Width is the number of columns of the screen that everything fits into.
@@ -36,7 +35,7 @@ func Render(markdown string, c Colours) string {
 	paragraph := ""
 	var rows []string // of the current table
 	flush := func() {
-		out.WriteString(Wrap(translate.Lines(paragraph)))
+		out.WriteString(Wrap(paragraph))
 		out.WriteString(c.Verdicts(alignColumns(rows)))
 		paragraph, rows = "", nil
 	}
@@ -57,15 +56,12 @@ func Render(markdown string, c Colours) string {
 			continue
 		case line == "":
 		case fence != "":
-			if fence == "```text" {
-				line = translate.Lines(line)
-			}
 			line = "  " + c.code(expandTabs(line), fence)
 		case strings.HasPrefix(line, "|"):
 			rows = append(rows, plainText(line))
 			continue
 		case strings.HasPrefix(line, "#"):
-			line = c.with(bold, translate.Lines(strings.TrimLeft(line, "# ")))
+			line = c.with(bold, strings.TrimLeft(line, "# "))
 		default:
 			paragraph += plainText(line) + " "
 			continue

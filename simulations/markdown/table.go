@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/translate"
 )
 
 var cellBorder = regexp.MustCompile(` *\| *`)
@@ -22,10 +21,6 @@ func alignColumns(rows []string) string {
 		}
 		cells := cellBorder.Split(strings.Trim(row, "| "), -1)
 		for i, cell := range cells {
-			if !aVerdict.MatchString(cell) { // Verdicts translates those
-				cell = translate.Lines(cell)
-				cells[i] = cell
-			}
 			if i == len(widths) {
 				widths = append(widths, 0)
 			}
