@@ -2,11 +2,18 @@ package lab
 
 import (
 	"bufio"
+	"context"
+	"fmt"
 	"io"
 	"os"
+	"strings"
+	"time"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/foreign"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/terminal"
 )
 
@@ -37,4 +44,83 @@ func (c progressCleaner) Write(text []byte) (int, error) {
 		c.lab.showProgress("")
 	}
 	return c.Writer.Write(text)
+}
+
+const (
+	clearLine = "\r\x1b[K"
+	cutLine   = "\x1b[?7l%s\x1b[?7h" // a terminal with fewer columns does not wrap it
+)
+
+// showProgress replaces the last line of the terminal, if there is one. An empty text removes it.
+func (l *Lab) showProgress(text string) {
+	if l.Progress == nil {
+		return
+	}
+	text = firstColumns(strings.Join(strings.Fields(text), " "), markdown.Width-1)
+	if text != "" {
+		text = fmt.Sprintf(cutLine, text)
+	}
+	l.progressShown = text != ""
+	fmt.Fprint(l.Progress, clearLine+text)
+}
+
+// showBusy shows what the lab is doing in the progress line.
+func (l *Lab) showBusy(doing string) { l.showProgress(doing + " …") }
+
+const (
+	downloading   = "Downloading module %d: %s"
+	compiling     = "Compiling package %d of %d"
+	compilingLock = "Compiling the lock: package %d of %d"
+
+	noticeInterval = 8 * time.Second
+)
+
+// showingBuilds returns a context in which a slow build shows how much is done. It is for one build at a time.
+func (l *Lab) showingBuilds(ctx context.Context) context.Context {
+	return foreign.WithProgress(ctx, l.buildReporter())
+}
+
+// buildReporter returns a function that shows the progress of a build.
+func (l *Lab) buildReporter() func(foreign.Progress) {
+	notice := l.noticer()
+	return func(p foreign.Progress) {
+		text := i18n.Sprintf(compiling, p.Number, p.Total)
+		if p.Module != "" {
+			text = i18n.Sprintf(downloading, p.Number, p.Module)
+		} else if p.OfLock {
+			text = i18n.Sprintf(compilingLock, p.Number, p.Total)
+		}
+		if p.Number == 0 {
+			l.showProgress("")
+		} else {
+			notice(text)
+		}
+	}
+}
+
+// noticer returns a function that shows what the lab is doing: in the progress line, or without a terminal now and then in a
+// line of its own.
+func (l *Lab) noticer() func(text string) {
+	last := time.Now()
+	return func(text string) {
+		switch {
+		case l.Progress != nil:
+			l.showBusy(text)
+		case l.Notices != nil && time.Since(last) >= noticeInterval:
+			fmt.Fprintln(l.Notices, text)
+			last = time.Now()
+		}
+	}
+}
+
+// firstColumns returns a text that takes at most so many columns. It ends in "…" if something is missing.
+func firstColumns(text string, columns int) string {
+	if drawing.Width(text) <= columns {
+		return text
+	}
+	shorter := []rune(text)
+	for drawing.Width(string(shorter)) >= columns {
+		shorter = shorter[:len(shorter)-1]
+	}
+	return string(shorter) + "…"
 }
