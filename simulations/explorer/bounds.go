@@ -44,6 +44,16 @@ type Bounds struct {
 // String describes the bounds in the language of the output:
 // "every interleaving of 2 processes, up to 1 expiry, no fault".
 func (b Bounds) String() string {
+	return i18n.Sprintf("every interleaving of %s, %s, %s", b.counts()...)
+}
+
+// Heading is String at the beginning of a sentence.
+func (b Bounds) Heading() string {
+	return i18n.Sprintf("Every interleaving of %s, %s, %s", b.counts()...)
+}
+
+// counts describes the processes, the expiries and the faults.
+func (b Bounds) counts() []any {
 	b = b.withDefaultCounts()
 	faultLimit := i18n.Count(b.Faults, i18n.Mark("no fault"), i18n.Mark("up to 1 fault"), i18n.Mark("up to %d faults"))
 	switch {
@@ -52,10 +62,11 @@ func (b Bounds) String() string {
 	case b.OnlyFaults != "" && strings.Trim(b.OnlyFaults, faults.Delays.Letters()) == "":
 		faultLimit = i18n.Count(b.Faults, i18n.Mark("no delay"), i18n.Mark("up to 1 delay"), i18n.Mark("up to %d delays"))
 	}
-	return i18n.Sprintf("every interleaving of %s, %s, %s",
+	return []any{
 		i18n.Count(b.Actors, i18n.Mark("no process"), i18n.Mark("1 process"), i18n.Mark("%d processes")),
 		i18n.Count(b.Expiries, i18n.Mark("no expiry"), i18n.Mark("up to 1 expiry"), i18n.Mark("up to %d expiries")),
-		faultLimit)
+		faultLimit,
+	}
 }
 
 func (b Bounds) withDefaultCounts() Bounds {

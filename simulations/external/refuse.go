@@ -1,12 +1,9 @@
 package external
 
 import (
-	"fmt"
-	"os"
 	"regexp"
 	"strings"
 
-	"redislocklab/simulations/foreign/standin"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
 )
@@ -21,12 +18,12 @@ func unscheduled(reason string) parent.Ending {
 
 // refuse ends the process that judges the lock, and adds what the program has printed to the reason.
 func (p *process) refuse(refusal parent.Ending) {
-	refusal.Stacks = goPanic.FindString(p.output.String())
+	refusal.Brief, refusal.Stacks = refusal.Reason, goPanic.FindString(p.output.String())
 	if printed := p.lastOutput(); printed != "" {
 		inOneLine := strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
 		refusal.Reason = i18n.Sprintf("%s; its last output: %s", refusal.Reason, inOneLine)
 	}
-	exit(refusal)
+	parent.End(refusal)
 }
 
 // goPanic matches the end of the output of a program in Go that has panicked.
@@ -35,13 +32,6 @@ var goPanic = regexp.MustCompile(`(?ms)^panic: .*^goroutine \d+ .*`)
 // RefuseSimulation ends this process, because the program uses a feature that the simulation lacks. It may be judged in
 // real time.
 func RefuseSimulation(feature string) {
-	exit(parent.Ending{Kind: parent.MetLimit, Reason: i18n.Sprintf("the program uses %s, which cannot be simulated", i18n.Lookup(feature))})
-}
-
-func exit(refusal parent.Ending) {
-	if refusal.Stacks != "" {
-		fmt.Fprintf(os.Stderr, "\n%s\n", refusal.Stacks)
-	}
-	fmt.Fprintf(os.Stderr, "\n%s%s\n", standin.Refused, refusal.Reason)
-	os.Exit(1)
+	reason := i18n.Sprintf("the program uses %s, which cannot be simulated", i18n.Lookup(feature))
+	parent.End(parent.Ending{Kind: parent.MetLimit, Reason: reason, Brief: reason})
 }

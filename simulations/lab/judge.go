@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -21,15 +21,15 @@ const notJudged exitStatus = 2
 func (l *Lab) judge(args arguments) error {
 	format, rules := args.format, args.rules
 	if format != "" && format != "json" {
-		fmt.Fprintf(l.Out, "FORMAT=%.20s is unknown: use FORMAT=json, or no FORMAT for text\n", format)
+		fmt.Fprintln(l.Out, i18n.Sprintf("FORMAT=%.20s is unknown: use FORMAT=json, or no FORMAT for text", format))
 		return notJudged
 	}
 	if rules != "" && rules != "all" {
-		fmt.Fprintf(l.Out, "RULES=%.20s is unknown: use RULES=all, or no RULES for the general ones\n", rules)
+		fmt.Fprintln(l.Out, i18n.Sprintf("RULES=%.20s is unknown: use RULES=all, or no RULES for the general ones", rules))
 		return notJudged
 	}
 	if format == "json" {
-		translate.Use("") // programs read it
+		i18n.Use("") // programs read it
 	}
 	lock, err := parseLock(args)
 	if err == nil {
@@ -71,10 +71,15 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	lock.Dir, lock.Together = l.Dir, l.built
 	notice := l.noticer()
 	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, func(f userlock.Finding) {
-		if f.Bounds != nil {
-			notice("every interleaving: " + plural(f.Schedules, "schedule"))
-		} else {
-			notice(f.Step)
+		switch {
+		case f.Bounds != nil:
+			notice(i18n.Sprintf("every interleaving: %s", countSchedules(f.Schedules)))
+		case f.OnServer && lock.Program != "":
+			notice(i18n.Sprintf("%s in real time", f.Race))
+		case f.OnServer:
+			notice(i18n.Sprintf("%s on your server", f.Race))
+		default:
+			notice(f.Title())
 		}
 	})
 	l.showProgress("")

@@ -1,13 +1,13 @@
 package lab
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
@@ -17,38 +17,32 @@ import (
 // raceTable compares the verdicts of the races with those of two stages. It omits the races that need a method
 // that the lock does not have.
 func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
-	text := "| race | promise | this lock | stage 3 | stage 5 |"
+	text := i18n.Text("| race | promise | this lock | stage 3 | stage 5 |")
 	switch {
 	case c.ServerRaces != nil && lock.Program != "":
-		text += " in real time |"
+		text += " " + i18n.Text("in real time") + " |"
 	case c.ServerRaces != nil:
-		text += " on your server |"
+		text += " " + i18n.Text("on your server") + " |"
 	}
 	text += "\n|---|---|---|---|---|\n"
 	hasUncounted := false
 	result := func(f userlock.Finding) string {
 		if c.Counts(f) {
-			return string(cmp.Or(f.Verdict, "ended"))
+			return resultWord(f)
 		}
 		hasUncounted = true
-		return string(f.Verdict) + "*"
+		return resultWord(f) + "*"
 	}
 	ranOnServer := func(race string) bool {
 		return slices.ContainsFunc(c.ServerRaces, func(f userlock.Finding) bool { return f.Race == race && f.Verdict != verdict.NotOffered })
 	}
 	for _, f := range c.Races {
 		race, _ := races.Find(f.Race)
-		if race.Further() {
+		if race.Further() || f.Verdict == verdict.NotOffered && !ranOnServer(f.Race) {
 			continue
 		}
-		if f.Verdict == verdict.NotOffered {
-			if !ranOnServer(f.Race) {
-				continue
-			}
-			f.Verdict = "–"
-		}
 		text += fmt.Sprintf("| %s | %s | %s | %s | %s |", f.Race, race.About, result(f),
-			simulations.Expected(f.Race, "stage3"), simulations.Expected(f.Race, "stage5"))
+			simulations.Expected(f.Race, "stage3").Word(), simulations.Expected(f.Race, "stage5").Word())
 		for _, onServer := range c.ServerRaces {
 			if onServer.Race == f.Race {
 				text += fmt.Sprintf(" %s |", result(onServer))
@@ -58,15 +52,27 @@ func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
 	}
 	text += everydayTable(c, result)
 	if c.RealTime != "" {
-		text += "\nThe lock is judged only in real time, because " + c.RealTime + ".\n"
+		text += paragraph(i18n.Sprintf("The lock is judged only in real time, because %s.", c.RealTime))
 	}
 	switch {
 	case hasUncounted && lock.Bounds.Check != nil:
-		text += "\n`*` PROMISES does not include this, so it does not affect the verdict.\n"
+		text += paragraph(i18n.Text("`*` PROMISES does not include this, so it does not affect the verdict."))
 	case hasUncounted:
-		text += "\n`*` The lock does not promise to hold here. This does not affect the verdict.\n"
+		text += paragraph(i18n.Text("`*` The lock does not promise to hold here. This does not affect the verdict."))
 	}
-	return text + otherViolations(c) + otherReasons(c)
+	text += otherViolations(c)
+	for _, reason := range c.OtherReasons() {
+		text += paragraph(i18n.Sprintf("Some races are not judged: %s.", reason))
+	}
+	return text
+}
+
+// resultWord returns the verdict of a step, also if the process has ended during it.
+func resultWord(f userlock.Finding) string {
+	if f.Verdict == "" {
+		return i18n.Text("ended")
+	}
+	return f.Verdict.Word()
 }
 
 // everydayTable lists the races beyond those of the course. If one ran in the simulation and on a server, it shows the worse
@@ -81,27 +87,13 @@ func everydayTable(c userlock.Conclusion, result func(userlock.Finding) string) 
 			}
 		}
 		if shown != nil {
-			text += fmt.Sprintf("| %s | %s | %s |\n", race.Name, race.What, result(*shown))
+			text += fmt.Sprintf("| %s | %s | %s |\n", race.Name, i18n.Lookup(race.What), result(*shown))
 		}
 	}
 	if text == "" {
 		return ""
 	}
-	return "\n| everyday use | what happens | this lock |\n|---|---|---|\n" + text
-}
-
-// otherReasons says why races are not judged, unless the verdict or the list of what was not tested says it.
-func otherReasons(c userlock.Conclusion) (text string) {
-	var reasons []string
-	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
-		known := slices.Contains(reasons, f.Reason) || c.Verdict == verdict.NotJudged && f.Reason == c.Reason ||
-			slices.ContainsFunc(c.NotTested, func(sentence string) bool { return strings.Contains(sentence, f.Reason) })
-		if f.Verdict == verdict.NotJudged && !known {
-			reasons = append(reasons, f.Reason)
-			text += fmt.Sprintf("\nSome races are not judged: %s.\n", f.Reason)
-		}
-	}
-	return text
+	return "\n" + i18n.Text("| everyday use | what happens | this lock |") + "\n|---|---|---|\n" + text
 }
 
 // otherViolations names the races in which the lock breaks a promise other than the one in their row of the table.
@@ -114,7 +106,7 @@ func otherViolations(c userlock.Conclusion) (text string) {
 		}
 	}
 	for _, promise := range slices.Sorted(maps.Keys(names)) {
-		text += fmt.Sprintf("\nThe promise that breaks in %s is %s.\n", strings.Join(names[promise], ", "), promise)
+		text += paragraph(i18n.Sprintf("The promise that breaks in %s is %s.", strings.Join(names[promise], ", "), promise))
 	}
 	return text
 }

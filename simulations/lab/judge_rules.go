@@ -1,10 +1,9 @@
 package lab
 
 import (
-	"fmt"
 	"strings"
 
-	"redislocklab/simulations/translate"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -20,21 +19,21 @@ func rulesText(rules []userlock.Finding, all bool) string {
 			general.add(f)
 		}
 	}
-	text := fmt.Sprintf("General rules: %s.", general.counts())
+	text := i18n.Sprintf("General rules: %s.", general.counts())
 	if general.list != "" {
 		text += "\n\n" + strings.TrimSpace(general.list)
 	}
 	if conventions == (ruleGroup{}) { // they do not apply to other languages
 		return text + "\n"
 	}
-	text += "\n\nConventions of this project: " + conventions.counts()
-	switch {
-	case conventions.list == "":
-		return text + ".\n"
-	case all:
-		return text + ".\n\n" + conventions.list
+	if conventions.list != "" && !all {
+		return text + "\n" + paragraph(i18n.Sprintf("Conventions of this project: %s (RULES=all lists them).", conventions.counts()))
 	}
-	return text + " (RULES=all lists them).\n"
+	text += "\n" + paragraph(i18n.Sprintf("Conventions of this project: %s.", conventions.counts()))
+	if conventions.list != "" {
+		text += "\n" + conventions.list
+	}
+	return text
 }
 
 // ruleGroup counts the results of some rules, and lists those that do not hold.
@@ -50,13 +49,13 @@ func (g *ruleGroup) add(f userlock.Finding) {
 	case verdict.NotOffered:
 	case verdict.NotJudged:
 		g.notJudged++
-		g.list += fmt.Sprintf("- Not judged: %s (%s)\n", translate.Text(f.Rule), translate.Text(f.Reason))
+		g.list += "- " + i18n.Sprintf("Not judged: %s (%s)", f.Rule, f.Reason) + "\n"
 	default:
 		g.broken++
 		failure := strings.ReplaceAll(f.Failure(), "\n", " ")
 		switch {
-		case translate.Chinese(): // the translated failure does not name the call
-			failure = strings.TrimSuffix(translate.Text(f.Rule), "。") + "（" + translate.Text(failure) + "）。"
+		case i18n.Chinese(): // the translated failure does not name the call
+			failure = i18n.Sprintf("%s (%s)", f.Rule, failure)
 		case f.Asked == "": // the lock has ended the test of the rule
 			failure = f.Rule + " " + failure
 		}
@@ -65,12 +64,12 @@ func (g *ruleGroup) add(f userlock.Finding) {
 }
 
 func (g *ruleGroup) counts() string {
-	text := fmt.Sprintf("%d kept", g.kept)
+	text := i18n.Sprintf("%d kept", g.kept)
 	if g.broken > 0 {
-		text += fmt.Sprintf(", %d not kept", g.broken)
+		text = i18n.Sprintf("%s, %d not kept", text, g.broken)
 	}
 	if g.notJudged > 0 {
-		text += fmt.Sprintf(", %d not judged", g.notJudged)
+		text = i18n.Sprintf("%s, %d not judged", text, g.notJudged)
 	}
 	return text
 }

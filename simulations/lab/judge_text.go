@@ -1,17 +1,15 @@
 package lab
 
 import (
-	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -38,32 +36,28 @@ func withoutRun(c userlock.Conclusion, colours markdown.Colours) string {
 
 // verdictLine is the last line. A reason that does not fit into it stands above.
 func verdictLine(c userlock.Conclusion) string {
-	colon, stop := ": ", "."
-	if translate.Chinese() {
-		colon, stop = "：", "。"
-	}
 	switch c.Verdict {
 	case verdict.Broken:
-		line := "BROKEN" + colon + list(c.Broken)
+		line := i18n.Sprintf("BROKEN: %s", list(c.Broken))
 		if len(c.Violations) > 0 {
-			line += " (" + translate.Text(string(c.Violations[0].Consequence())) + ")"
+			line += " (" + c.Violations[0].Consequence().Word() + ")"
 		}
 		return line
 	case verdict.Holds:
 		if c.ServerRaces != nil && len(c.Kept) == 0 {
-			return "holds in the races; not every interleaving was tried"
+			return i18n.Text("holds in the races; not every interleaving was tried")
 		}
-		return "holds"
+		return c.Verdict.Word()
 	}
-	notJudged, reason := translate.Text("not judged"), translate.Lines(c.Reason)
-	line := notJudged + colon + reason
+	line := i18n.Sprintf("not judged: %s", c.Reason)
 	if drawing.Width(line) <= markdown.Width && !strings.Contains(line, "\n") {
 		return line
 	}
-	if before, command, found := strings.Cut(reason, "`"); found && strings.Count(command, "`") == 1 && strings.HasSuffix(command, "`") {
-		return markdown.Wrap(capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n\n" + notJudged // on one line, to be copied
+	if before, command, found := strings.Cut(c.Reason, "`"); found && strings.Count(command, "`") == 1 && strings.HasSuffix(command, "`") {
+		// Code at the end of the Markdown gets a line of its own, to be copied.
+		return markdown.Wrap(capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n\n" + c.Verdict.Word()
 	}
-	return markdown.Wrap(capitalize(reason)+stop) + "\n" + notJudged
+	return markdown.Wrap(i18n.Sprintf("%s.", capitalize(c.Reason))) + "\n" + c.Verdict.Word()
 }
 
 // judgeDetails is everything before the verdict, as Markdown. What explains the verdict comes last, because that
@@ -76,9 +70,11 @@ func judgeDetails(lock userlock.Lock, c userlock.Conclusion, allRules bool) stri
 		return text // the reason says everything
 	}
 	if c.Races != nil {
-		text += fmt.Sprintf("Methods: %s.", strings.Join(c.Methods, ", "))
-		if c.Key != "" {
-			text += fmt.Sprintf(" Key: `%s`", c.Key)
+		methods := strings.Join(c.Methods, ", ")
+		if c.Key == "" {
+			text += i18n.Sprintf("Methods: %s.", methods)
+		} else {
+			text += i18n.Sprintf("Methods: %s. Key: `%s`", methods, c.Key)
 		}
 		if c.Lease != "" && c.Verdict != verdict.Holds { // otherwise, the assumptions have it
 			text += "\n\n" + c.Lease
@@ -90,19 +86,20 @@ func judgeDetails(lock userlock.Lock, c userlock.Conclusion, allRules bool) stri
 		text += "\n" + rulesText(c.Rules, allRules)
 	}
 	if c.Incomplete {
-		text += "\n" + skippedSteps(lock, c) + "\n"
+		text += paragraph(skippedSteps(lock, c))
 	}
+	notTested := sentenceList(i18n.Text("Not tested:"), c.NotTested)
 	if c.Verdict == verdict.Holds {
-		text += sentenceList("Tested:", c.Tested) + sentenceList("Not tested:", c.NotTested) + sentenceList("Assumed:", c.Assumptions)
+		text += sentenceList(i18n.Text("Tested:"), c.Tested) + notTested + sentenceList(i18n.Text("Assumed:"), c.Assumptions)
 	} else {
-		text += sentenceList("Not tested:", c.NotTested)
+		text += notTested
 	}
 	for _, f := range slices.Backward(c.Violations) { // the worst is next to the advice
 		text += "\n" + violationText(lock, c, f)
 	}
 	text += "\n"
-	for _, sentence := range c.Guidance {
-		text += keepCommand(translate.Text(sentence)) + "\n\n"
+	for _, sentence := range c.GuidanceInMarkdown() {
+		text += sentence + "\n\n"
 	}
 	return text
 }
@@ -115,20 +112,22 @@ func sentenceList(heading string, sentences []string) string {
 	return "\n" + heading + "\n- " + strings.Join(sentences, "\n- ") + "\n"
 }
 
-var finalCommand = regexp.MustCompile(`([:：] ?)([\w./]+ (?:stage\d|beyond))$`)
+// paragraph returns a text after an empty line.
+func paragraph(text string) string { return "\n" + text + "\n" }
 
-// keepCommand marks the command at the end of a sentence as code, which stays on one line.
-func keepCommand(sentence string) string { return finalCommand.ReplaceAllString(sentence, "$1`$2`") }
+func consequenceOf(f userlock.Finding) string {
+	return i18n.Sprintf("Consequence: %s.", f.Consequence().Word())
+}
 
 // violationText shows a run that breaks a promise, its consequence, and how to repeat it.
 func violationText(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding) string {
-	text := runBlock(strings.TrimRight(f.Story, "\n") + "\n" + translate.Text("Consequence: "+string(f.Consequence())+".") + "\n")
+	text := runBlock(strings.TrimRight(f.Story, "\n") + "\n" + consequenceOf(f) + "\n")
 	if remark := f.Remark(); remark != "" {
-		text += "\n" + remark + "\n"
+		text += paragraph(remark)
 	}
-	text += "\n" + markdown.Fence("text", commands.Fold(markdown.Width-4, "Again: ", replayLockCommand(lock, c, f))+"\n")
+	text += "\n" + markdown.Fence("text", commands.Fold(markdown.Width-4, i18n.Text("Again: "), replayLockCommand(lock, c, f))+"\n")
 	if f.OnServer && lock.Program == "" {
-		text += "\nIt happened on your server: use the same REDIS_URL.\n"
+		text += paragraph(i18n.Text("It happened on your server: use the same REDIS_URL."))
 	}
 	return text
 }
@@ -136,9 +135,9 @@ func violationText(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding
 // skippedSteps says that steps are missing. A program in another language cannot end the process of the judge.
 func skippedSteps(lock userlock.Lock, c userlock.Conclusion) string {
 	if lock.Program != "" || c.Reason != "" {
-		return "The judge has skipped the remaining steps."
+		return i18n.Text("The judge has skipped the remaining steps.")
 	}
-	return "The judge has skipped the remaining steps, because the lock ends the process."
+	return i18n.Text("The judge has skipped the remaining steps, because the lock ends the process.")
 }
 
 // explorations says which promises hold in every interleaving.
@@ -147,20 +146,20 @@ func explorations(c userlock.Conclusion) (text string) {
 	for i, f := range c.Explorations {
 		if bounds != f.Bounds.String() {
 			bounds = f.Bounds.String()
-			text += fmt.Sprintf("\nE%s:\n\n", strings.TrimPrefix(bounds, "e"))
+			text += paragraph(i18n.Sprintf("%s:", f.Bounds.Heading())) + "\n"
 		}
-		checked := promiseNames(f, f.Checked...)
+		checked, count := promiseNames(f, f.Checked...), countSchedules(f.Schedules)
 		switch f.Verdict {
 		case verdict.Broken:
-			lines += fmt.Sprintf("BROKEN  %s, after %s\n", promiseNames(f, f.Invariant), plural(f.Schedules, "schedule"))
+			lines += i18n.Sprintf("BROKEN  %s, after %s", promiseNames(f, f.Invariant), count) + "\n"
 		case verdict.Holds:
-			line := fmt.Sprintf("holds   %s, %s\n", checked, plural(f.Schedules, "schedule"))
+			line := i18n.Sprintf("holds   %s, %s", checked, count) + "\n"
 			if drawing.Width(line) > markdown.Width-2 {
-				line = fmt.Sprintf("holds   %s\n        %s\n", checked, plural(f.Schedules, "schedule"))
+				line = verdictColumn(f.Verdict) + checked + "\n        " + count + "\n"
 			}
 			lines += line
 		default:
-			lines += fmt.Sprintf("%-7s %s\n", cmp.Or(f.Verdict, "ended"), checked)
+			lines += drawing.Pad(7, resultWord(f)) + " " + checked + "\n"
 		}
 		if i+1 == len(c.Explorations) || c.Explorations[i+1].Bounds.String() != bounds {
 			text, lines = text+markdown.Fence("text", lines), ""
@@ -174,7 +173,7 @@ func promiseNames(f userlock.Finding, promises ...judge.Invariant) string {
 	names := judge.Names(promises, f.Bounds.OnlyCrashes)
 	for i, promise := range promises {
 		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
-			names[i] = translate.Text(string(promise) + " (apart from delays)")
+			names[i] = i18n.Sprintf("%s (apart from delays)", promise)
 		}
 	}
 	return strings.Join(names, ", ")
@@ -191,7 +190,8 @@ func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Fin
 	}
 	promises := ""
 	if f.Bounds != nil && (len(f.Checked) < len(c.Explorations[0].Checked) || f.Bounds.ExcuseDelays != nil || lock.Bounds.Check != nil) {
-		if promises = string(f.Invariant); f.Invariant == judge.Sound { // which every run checks
+		promises = string(f.Invariant)
+		if f.Invariant == judge.Sound { // which every run checks
 			promises = commands.List(f.Checked)
 		}
 	}

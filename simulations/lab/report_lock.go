@@ -5,13 +5,14 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/report"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -48,7 +49,8 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 		r.source = filepath.Join(cmp.Or(l.Dir, l.Root), r.source)
 	}
 	page := report.Page{Title: c.Folder + ": " + verdictLine(c)}
-	page.Summary = slices.Concat(c.Guidance, labelled("Tested:", c.Tested), labelled("Not tested:", c.NotTested), labelled("Assumed:", c.Assumptions))
+	page.Summary = slices.Concat(c.Guidance, labelled(i18n.Text("Tested:"), c.Tested),
+		labelled(i18n.Text("Not tested:"), c.NotTested), labelled(i18n.Text("Assumed:"), c.Assumptions))
 	table := r.raceTable(l.T)
 	if table.Rows != nil { // the lock has not ended the process before
 		page.Tables = []report.Table{table}
@@ -62,7 +64,7 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 			page.Notes = append(page.Notes, fmt.Sprintf("%s: %s", f.Invariant, f.Sentence()))
 			continue
 		}
-		highlight := report.Highlight{Title: f.Run.Violation.String() + " " + translate.Text("Consequence: "+string(f.Consequence())+"."), Runs: []report.Run{run}}
+		highlight := report.Highlight{Title: f.Run.Violation.String() + " " + consequenceOf(f), Runs: []report.Run{run}}
 		for _, row := range table.Rows {
 			if c.Renews != nil { // without a watchdog, stage 3 does less work in some races
 				row = row[len(row)-1:]
@@ -83,16 +85,12 @@ func labelled(label string, sentences []string) []string {
 	if len(sentences) == 0 {
 		return nil
 	}
-	paragraph := translate.Text(label)
-	for _, sentence := range sentences {
-		paragraph += " " + translate.Text(sentence)
-	}
-	return []string{paragraph}
+	return []string{label + " " + strings.Join(sentences, " ")}
 }
 
 // raceTable has a column for the lock, one for its races on a real server if there are any, and two for stages.
 func (r lockReport) raceTable(t *testing.T) report.Table {
-	table := report.Table{Title: "Your lock, beside stage 3 and stage 5", Locks: []string{r.Folder}}
+	table := report.Table{Title: i18n.Text("Your lock, beside stage 3 and stage 5"), Locks: []string{r.Folder}}
 	if r.ServerRaces != nil {
 		table.Locks = append(table.Locks, r.Folder+realServer)
 	}
@@ -105,7 +103,7 @@ func (r lockReport) raceTable(t *testing.T) report.Table {
 	for _, f := range r.Races {
 		row := []report.Run{r.run(f)}
 		if r.ServerRaces != nil {
-			onServer := userlock.Finding{Race: f.Race, OnServer: true, Verdict: verdict.NotOffered, Reason: "the race is only simulated"}
+			onServer := userlock.Finding{Race: f.Race, OnServer: true, Verdict: verdict.NotOffered, Reason: i18n.Text("the race is only simulated")}
 			if i := slices.IndexFunc(r.ServerRaces, func(other userlock.Finding) bool { return other.Race == f.Race }); i >= 0 {
 				onServer = r.ServerRaces[i]
 			}

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 )
 
@@ -28,13 +28,13 @@ import (
 // A test can call TestLock once. To test several locks, use a subtest for each.
 func TestLock[C any, L locks.Locker](t *testing.T, newLock func(client C, name string) L) {
 	t.Helper()
-	translate.Use(os.Getenv("LAB_LANG"))
+	i18n.Use(os.Getenv("LAB_LANG"))
 	if userlock.IsChild() {
 		userlock.Judge(t, []userlock.Process{{Subject: func() locks.Subject { return userlock.SubjectOf(newLock) }}})
 		return // the request names another test
 	}
 	if _, again := running.LoadOrStore(t.Name(), true); again {
-		t.Fatal(translate.Text("this test has called TestLock before: use a subtest for each lock"))
+		t.Fatal(i18n.Text("this test has called TestLock before: use a subtest for each lock"))
 	}
 	t.Cleanup(func() { running.Delete(t.Name()) })
 	lock, root, err := locate(newLock, t.Name())

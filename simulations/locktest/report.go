@@ -1,16 +1,15 @@
 package locktest
 
 import (
-	"fmt"
 	"math"
 	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -29,9 +28,9 @@ func report(t *testing.T, c userlock.Conclusion) {
 			t.Helper() // so that the output names the line that calls TestLock
 			switch {
 			case race.Verdict == verdict.NotJudged:
-				t.Skip(translate.Text("not judged: " + race.Reason))
+				t.Skip(i18n.Sprintf("not judged: %s", race.Reason))
 			case !c.Counts(race):
-				t.Skip(translate.Text("BROKEN, but the lock does not promise to hold here"))
+				t.Skip(i18n.Text("BROKEN, but the lock does not promise to hold here"))
 			case race.Verdict == verdict.Broken:
 				fail(t, race)
 			}
@@ -51,7 +50,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 			t.Helper()
 			for _, f := range c.Explorations {
 				if f.Verdict != verdict.Broken && slices.Contains(f.Checked, promise) && !slices.Contains(f.Bounds.ExcuseDelays, promise) {
-					t.Log(translate.Text(describe(f)))
+					t.Log(describe(f))
 				}
 			}
 			for _, violation := range c.Violations {
@@ -62,7 +61,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 		})
 	}
 	if c.Verdict == verdict.NotJudged {
-		t.Error(translate.Text("not judged: " + c.Reason))
+		t.Error(i18n.Sprintf("not judged: %s", c.Reason))
 	}
 	if text := summary(c); text != "" {
 		t.Log(text)
@@ -74,9 +73,12 @@ func summary(c userlock.Conclusion) (text string) {
 	for _, list := range []struct {
 		heading   string
 		sentences []string
-	}{{"Tested:", c.Tested}, {"Not tested:", c.NotTested}, {"Assumed:", c.Assumptions}, {"Advice:", c.Guidance}} {
+	}{
+		{i18n.Text("Tested:"), c.Tested}, {i18n.Text("Not tested:"), c.NotTested},
+		{i18n.Text("Assumed:"), c.Assumptions}, {i18n.Text("Advice:"), c.Guidance},
+	} {
 		if len(list.sentences) > 0 {
-			text += "\n" + translate.Lines(list.heading+"\n- "+strings.Join(list.sentences, "\n- "))
+			text += "\n" + list.heading + "\n- " + strings.Join(list.sentences, "\n- ")
 		}
 	}
 	return text
@@ -85,18 +87,18 @@ func summary(c userlock.Conclusion) (text string) {
 // describe returns the result of an exploration, with the number of schedules if all were tried and could be counted.
 func describe(f userlock.Finding) string {
 	if f.Verdict != verdict.Holds || f.Schedules == math.MaxInt {
-		return fmt.Sprintf("%s: %s", f.Bounds, f.Verdict)
+		return i18n.Sprintf("%s: %s", f.Bounds, f.Verdict.Word())
 	}
-	return fmt.Sprintf("%s: %s, %d schedules", f.Bounds, f.Verdict, f.Schedules)
+	return i18n.Sprintf("%s: %s, %d schedules", f.Bounds, f.Verdict.Word(), f.Schedules)
 }
 
 func fail(t *testing.T, f userlock.Finding) {
 	t.Helper()
 	text := strings.TrimPrefix(f.Story, "\n") + "\n"
 	if remark := f.Remark(); remark != "" {
-		text += markdown.Wrap(translate.Text(remark)) + "\n"
+		text += markdown.Wrap(remark) + "\n"
 	}
-	t.Errorf("BROKEN: %s (%s)\n\n%s%s", f.Invariant, translate.Text(string(f.Consequence())), text, translate.Text("Again: "+command(t.Name())))
+	t.Errorf("BROKEN: %s (%s)\n\n%s%s", f.Invariant, f.Consequence().Word(), text, i18n.Text("Again: ")+command(t.Name()))
 }
 
 // command returns the command that repeats a test. It works in every folder of the module.

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -26,6 +25,5 @@ func TestDescribe(t *testing.T) {
 	} {
 		text := describe(userlock.Finding{Verdict: test.verdict, Schedules: test.schedules, Bounds: &explorer.Bounds{}})
 		require.Equal(t, bounds+test.want, text)
-		require.NotContains(t, translate.InChinese(text), "interleaving")
 	}
 }

@@ -3,11 +3,8 @@ package userlock
 import (
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
-	"redislocklab/simulations/locks"
-	"redislocklab/simulations/preflight"
-	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -15,7 +12,7 @@ import (
 func (s *session) allSteps() (steps []step) {
 	if s.subject.Nodes > 1 {
 		return []step{{Finding{Step: "the lock"}, func(f Finding) Finding {
-			f.Verdict, f.Reason = verdict.NotJudged, "the lock needs several Redis servers, and the judge has one"
+			f.Verdict, f.Reason = verdict.NotJudged, i18n.Text("the lock needs several Redis servers, and the judge has one")
 			return f
 		}}}
 	}
@@ -24,7 +21,7 @@ func (s *session) allSteps() (steps []step) {
 		return []step{s.replayStep()}
 	}
 	for _, race := range races.All() {
-		if s.needsRealTime(race) {
+		if s.kind.needsRealTime(race) {
 			steps = append(steps, notSimulated(race))
 		} else {
 			steps = append(steps, s.raceStep(race.Name))
@@ -33,7 +30,7 @@ func (s *session) allSteps() (steps []step) {
 	if s.RealTime == "" {
 		steps = append(steps, step{explorationOf(s.Bounds), s.exploreAllBreaks})
 	}
-	steps = append(append(steps, s.serverSteps()...), s.ruleSteps()...)
+	steps = append(append(steps, s.kind.realTimeSteps()...), s.ruleSteps()...)
 	if s.Remaining > 0 {
 		steps = steps[len(steps)-s.Remaining:]
 	}
@@ -44,11 +41,11 @@ func (s *session) allSteps() (steps []step) {
 func (s *session) replayStep() step {
 	if s.Schedule != "" && s.RealTime != "" {
 		return step{Finding{Step: s.Schedule}, func(f Finding) Finding {
-			return f.with(verdict.Report{Verdict: verdict.NotJudged, Reason: s.RealTime + ", so its schedules cannot be simulated"})
+			return f.with(verdict.Report{Verdict: verdict.NotJudged, Reason: s.whyNoSchedules()})
 		}}
 	}
 	if s.Race != "" {
-		for _, step := range s.serverSteps() {
+		for _, step := range s.kind.realTimeSteps() {
 			if step.Race == s.Race {
 				return step
 			}
@@ -62,78 +59,22 @@ func (s *session) replayStep() step {
 	return s.singleStep(all)
 }
 
+func (s *session) whyNoSchedules() string {
+	return i18n.Sprintf("%s, so its schedules cannot be simulated", s.RealTime)
+}
+
 // ruleSteps returns a step for each rule that the lock should keep.
 func (s *session) ruleSteps() (steps []step) {
 	if s.RealTime != "" { // the rules are simulated
 		return nil
 	}
 	for _, rule := range contract.Rules(s.subject) {
-		if s.Program != "" && rule.Kind != contract.General {
+		if !s.kind.mustKeep(rule) {
 			continue
 		}
 		f := Finding{Step: "rule: " + rule.Name, RuleName: rule.Name, Convention: rule.Kind == contract.Convention}
+		f.InvalidArguments = rule.PassesInvalidArguments()
 		steps = append(steps, s.rulesStep(f, func(name string) bool { return name == rule.Name }))
 	}
 	return steps
-}
-
-// OnServer ends the name of a race that runs on the server of REDIS_URL.
-const OnServer = " on your server"
-
-// serverSteps returns the races that can run on the server of REDIS_URL, if there is one.
-func (s *session) serverSteps() (steps []step) {
-	if s.Program != "" {
-		return s.realTimeSteps()
-	}
-	if s.Offline {
-		return nil
-	}
-	server, err := realredis.FromEnvironment()
-	if err != nil || server == nil || preflight.Check(s.t, s.subject).Admission != nil { // that needs copies of the data
-		return nil
-	}
-	unfit := s.whyNotInRealTime()
-	for _, race := range races.All() {
-		switch {
-		case server.CanPlay(race.Scenario, s.subject) != nil || race.OneProcess:
-		case unfit != "":
-			steps = append(steps, notJudged(race, unfit))
-		default:
-			steps = append(steps, s.serverStep(*server, race, s.subject))
-		}
-	}
-	return steps
-}
-
-// onServer returns the lock as it runs in real time.
-func (s *session) onServer() locks.Subject {
-	if s.realTime.New == nil {
-		return s.subject
-	}
-	subject := s.realTime
-	subject.Key, subject.Keeps, subject.Lease = s.subject.Key, s.subject.Keeps, s.subject.Lease
-	return subject
-}
-
-func (s *session) serverStep(server realredis.Redis, race races.Race, subject locks.Subject) step {
-	place := OnServer
-	if s.Program != "" {
-		place = InRealTime
-	}
-	traits := s.traits
-	traits.RealTime = true
-	play := func() verdict.Report {
-		report, err := realredis.Play(s.t, race.For(traits), subject, race.Lease(), server)
-		if err != nil {
-			return verdict.Report{Verdict: verdict.NotJudged, Reason: err.Error()}
-		}
-		return report
-	}
-	return step{Finding{Step: race.Name + place, Race: race.Name, OnServer: true}, func(f Finding) Finding {
-		report := play()
-		if report.Verdict == verdict.Broken && traits.Renews != nil && report.Trace.Has(trace.LeaseEnded) && undisturbed(report.Trace) {
-			report = play() // on a busy machine, a correct watchdog can be too late once
-		}
-		return f.with(report)
-	}}
 }

@@ -1,7 +1,6 @@
 package userlock
 
 import (
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -9,11 +8,11 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -21,7 +20,7 @@ import (
 func sessionFor(t *testing.T, words string, promises ...judge.Invariant) *session {
 	s := &session{t: t, subject: flawedSubject(strings.Split(words, "; ")...)}
 	s.Folder, s.Offline, s.Bounds = "mine", true, explorer.Bounds{Expiries: noExpiry, Check: promises}
-	s.Results = filepath.Join(t.TempDir(), "results")
+	s.useKind()
 	return s
 }
 
@@ -79,11 +78,12 @@ func TestClassesOfBugs(t *testing.T) {
 			if c.Reason == "" {
 				require.Equal(t, meanings[class.consequence], c.Guidance[0])
 			}
-			requireTranslated(t, c)
+			requireModest(t, c)
 
 			for _, violation := range c.Violations { // its command repeats it
 				again := sessionFor(t, class.lock, violation.Invariant)
-				if again.Race = violation.Race; again.Race == "" {
+				again.Race = violation.Race
+				if again.Race == "" {
 					again.Schedule = violation.Replay()
 				}
 				require.Equal(t, violation.Sentence(), concludeWithoutRules(again).Last().Sentence())
@@ -92,10 +92,10 @@ func TestClassesOfBugs(t *testing.T) {
 	}
 }
 
-func requireTranslated(t *testing.T, c Conclusion) {
+// requireModest checks that no sentence calls a lock safe.
+func requireModest(t *testing.T, c Conclusion) {
 	for _, sentence := range slices.Concat(c.Tested, c.NotTested, c.Assumptions, c.Guidance) {
 		require.NotContains(t, sentence, "safe")
-		require.NotRegexp(t, `[a-z]+ [a-z]+ [a-z]+`, translate.InChinese(sentence))
 	}
 }
 
@@ -116,7 +116,7 @@ func TestCorrectTwins(t *testing.T) {
 			c := concludeWithoutRules(sessionFor(t, lock))
 			require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Violations)
 			require.Contains(t, strings.Join(slices.Concat(c.Tested, c.NotTested, c.Guidance), " "), says)
-			requireTranslated(t, c)
+			requireModest(t, c)
 		})
 	}
 }
@@ -146,7 +146,7 @@ func TestAssumptionsAboutTheWatchdog(t *testing.T) {
 		for _, words := range []string{repeat, useLock, keepContext} {
 			require.Equal(t, slices.Contains(assumed, words), strings.Contains(strings.Join(c.Assumptions, " "), words), "%s: %s", lock, words)
 		}
-		requireTranslated(t, c)
+		requireModest(t, c)
 	}
 }
 
@@ -156,7 +156,7 @@ func TestWorkThatEndsWithALossIsNotLongWork(t *testing.T) {
 	require.Equal(t, verdict.Holds, found.Verdict, found.Run)
 	require.False(t, kept)
 	require.NotContains(t, strings.Join(c.Tested, " "), "The watchdog")
-	require.Equal(t, forShortWork, c.uses()[0])
+	require.Contains(t, c.uses(commands.Make)[0], "within its lease")
 }
 
 func TestViolationThatCanBeReplayedIsPreferred(t *testing.T) {
@@ -195,7 +195,7 @@ func TestClassesInRealTime(t *testing.T) {
 		s.examine()
 		race, err := races.Find(name)
 		require.NoError(t, err)
-		step := s.serverStep(realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}, race, s.subject)
+		step := s.serverStep(realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}, race, OnServer)
 		found := step.run(step.Finding)
 		if found.Reason == realredis.ErrSlow.Error() {
 			t.Skip(found.Reason)

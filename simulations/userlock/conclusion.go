@@ -2,13 +2,12 @@ package userlock
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"redislocklab/simulations/commands"
-	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -29,7 +28,7 @@ type Conclusion struct {
 	Rules        []Finding // of the contract
 	Violations   []Finding // the worst one for each promise in Broken
 
-	// What the verdict means, in English sentences that package translate knows. Every format shows these.
+	// What the verdict means, in the language of the output. Every format shows these.
 	Tested, NotTested, Assumptions, Guidance []string
 
 	selected bool // the user has chosen the promises
@@ -60,7 +59,7 @@ func (j Judged) Conclude(lock Lock) Conclusion {
 	if last := c.lastExploration(); last.Verdict == verdict.Holds {
 		c.Kept = slices.DeleteFunc(slices.Clone(last.Checked), func(i judge.Invariant) bool { return slices.Contains(c.Broken, i) })
 	}
-	c.Tested, c.NotTested, c.Assumptions, c.Guidance = c.tested(), c.notTested(), c.assumptions(), c.guidance()
+	c.Tested, c.NotTested, c.Assumptions, c.Guidance = c.tested(), c.notTested(), c.assumptions(), c.guidance(commands.Make)
 	return c
 }
 
@@ -92,14 +91,15 @@ func (c Conclusion) lastExploration() (last Finding) {
 func (c Conclusion) worstViolations() (worst []Finding) {
 	all := slices.Concat(c.Explorations, c.Races, c.ServerRaces)
 	if c.Crash != "" {
-		all = append(all, Finding{Race: c.Last().Race, Verdict: verdict.Broken, Invariant: judge.Sound, Message: c.Crash, Story: c.Crash + "\n"})
+		all = append(all, Finding{Race: c.Last().Race, Verdict: verdict.Broken, Invariant: judge.Sound,
+			Cause: c.Cause, Message: c.Crash, Story: c.Crash + "\n"})
 	}
-	if slices.ContainsFunc(c.Races, Finding.hasVerdict) { // otherwise, the simulation cannot run this lock
-		for _, rule := range c.Rules {
+	all = slices.DeleteFunc(all, func(f Finding) bool { return !c.isViolation(f) })
+	for _, rule := range c.Rules {
+		if c.isViolation(rule) {
 			all = append(all, rule.asViolation())
 		}
 	}
-	all = slices.DeleteFunc(all, func(f Finding) bool { return !c.isViolation(f) })
 	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(compareSeverity(a, b), compareReplay(a, b)) })
 	for _, f := range all {
 		if !slices.ContainsFunc(worst, func(other Finding) bool { return other.Invariant == f.Invariant }) {
@@ -109,6 +109,22 @@ func (c Conclusion) worstViolations() (worst []Finding) {
 	return worst
 }
 
+// asViolation tells the story of a rule that policy counts as a violation.
+func (f Finding) asViolation() Finding {
+	v := Finding{Verdict: verdict.Broken, RuleName: f.RuleName, Cause: f.Cause, Admitted: f.Admitted, Message: f.Failure()}
+	v.Invariant = judge.Exclusion
+	if f.panicsInValidUse() {
+		v.Invariant = judge.Sound
+	}
+	if v.Invariant == judge.Exclusion || v.Cause == cause.PanicUnacquired {
+		// The message names the call, and the sentence of the rule may be about another one.
+		v.Story = f.Transcript + judge.Violation{Invariant: v.Invariant, Text: v.Message}.String() + "\n"
+	} else {
+		v.Story = f.Rule + "\n" + f.Transcript + v.Message + "\n"
+	}
+	return v
+}
+
 // compareReplay puts a finding that can be replayed first.
 func compareReplay(a, b Finding) int { return min(len(b.Replay()), 1) - min(len(a.Replay()), 1) }
 
@@ -116,43 +132,11 @@ func compareReplay(a, b Finding) int { return min(len(b.Replay()), 1) - min(len(
 // lock does not make.
 func (c *Conclusion) Counts(f Finding) bool { return f.Verdict != verdict.Broken || c.isViolation(f) }
 
-// isViolation reports whether a finding makes the verdict Broken.
-func (c Conclusion) isViolation(f Finding) bool {
-	race, _ := races.Find(f.Race)
-	switch {
-	case f.Verdict != verdict.Broken:
-		return false
-	case f.Invariant == judge.Sound:
-		return true
-	case race.OwnServers: // it breaks every lock on one server
-		return false
-	case !slices.Contains(c.Promises, f.Invariant):
-		return !c.selected && (f.Race == "" || c.noLockMay(f, race)) // other checks report only what no lock may do
-	case f.Invariant == judge.NoOrphan && c.OnlyCrashes && f.Race != "" && f.Run != nil:
-		return judge.IsCrashConflict(f.Run.Trace) || !f.Run.Trace.HasFault()
-	}
-	return true
-}
-
-// noLockMay reports whether a race shows what no lock may do, whatever it promises: a success that Redis has not granted,
-// or two holders without a fault. The end of a lease excuses a lock, unless its watchdog could have prevented it.
-func (c Conclusion) noLockMay(f Finding, race races.Race) bool {
-	if f.Invariant != judge.Exclusion || f.Run == nil {
-		return false
-	}
-	run := f.Run.Trace
-	renews := slices.Contains(c.Renews, "TryLock") || c.Renews != nil && race.Further()
-	return f.conflict().Conflict.Kind == trace.NeverAcquired || !run.HasFault() && !run.Has(trace.LeaseEnded) || renews && undisturbed(run)
-}
-
-// undisturbed reports whether a run has neither a fault nor a pause.
-func undisturbed(run trace.Trace) bool { return !run.HasFault() && !run.Has(trace.Stopped) }
-
 // whyIncomplete returns why a check that could have found a violation has no result; "": all have one.
 func (c Conclusion) whyIncomplete() string {
 	reason := c.Judged.Reason
 	for _, f := range c.Findings {
-		if f.Verdict == verdict.NotJudged && c.isNeeded(f) {
+		if c.effectOf(f) == missing {
 			reason = cmp.Or(reason, f.Reason)
 		}
 	}
@@ -161,28 +145,11 @@ func (c Conclusion) whyIncomplete() string {
 	case reason != "" || len(c.Violations) > 0:
 		return reason
 	case c.Incomplete:
-		return "the judge has skipped some steps"
+		return i18n.Text("the judge has skipped some steps")
 	case last.Verdict == verdict.Stopped:
 		return c.Untried()
 	case last.Verdict == verdict.Broken:
-		return fmt.Sprintf("every run breaks %s before it can test %s", last.Invariant, commands.List(c.Promises))
+		return i18n.Sprintf("every run breaks %s before it can test %s", last.Invariant, commands.List(c.Promises))
 	}
 	return ""
 }
-
-// isNeeded reports whether the verdict depends on a check that was not judged. A real server can replace a simulation that
-// cannot run the lock at all.
-func (c Conclusion) isNeeded(f Finding) bool {
-	onlyOnServer := slices.ContainsFunc(c.ServerRaces, Finding.hasVerdict) && !slices.ContainsFunc(c.Races, Finding.hasVerdict)
-	if onlyOnServer && !f.OnServer || f.Convention {
-		return false
-	}
-	if f.Race == "" {
-		return true
-	}
-	race, _ := races.Find(f.Race)
-	replaced := slices.ContainsFunc(c.ServerRaces, func(other Finding) bool { return other.Race == f.Race && other.hasVerdict() })
-	return !replaced && !race.OwnServers && (slices.Contains(c.Promises, race.About) || !c.selected && race.Further())
-}
-
-func (f Finding) hasVerdict() bool { return f.Verdict == verdict.Holds || f.Verdict == verdict.Broken }

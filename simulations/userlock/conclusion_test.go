@@ -7,6 +7,7 @@ import (
 
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -95,4 +96,16 @@ func TestConclude(t *testing.T) {
 		require.Equal(t, test.kept, c.Kept, name)
 		require.Equal(t, test.broken, c.Broken, name)
 	}
+}
+
+func TestRemark(t *testing.T) {
+	require.Empty(t, Finding{}.Remark())
+	require.Empty(t, Finding{Run: &verdict.Report{Trace: trace.Trace{{Call: "Unlock"}}}}.Remark())
+	remark := Finding{Run: &verdict.Report{Trace: trace.Trace{{Call: trace.UnlockWithEndedContext}}}}.Remark()
+	require.Contains(t, remark, "context.WithoutCancel")
+}
+
+func TestViolationOfRuleNamesItsPromise(t *testing.T) {
+	f := Finding{Verdict: verdict.Broken, Rule: "Another call works.", Admitted: true, Message: "TryLock: expected false, got true\n"}
+	require.Equal(t, "exclusion: TryLock: expected false, got true.\n", f.asViolation().Story)
 }

@@ -2,66 +2,116 @@ package userlock
 
 import (
 	"cmp"
-	"fmt"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/parent"
 	"redislocklab/simulations/stacktrace"
 )
 
-// explainExit explains the output of a child process that ended before the judge finished. Either crash
-// says in one sentence how the lock ended it, and where; or reason says why the lock cannot be judged.
-// printed is the output before that.
-func (p *program) explainExit(output string) (printed, reason, crash string) {
+// exit explains why a child process has ended before it has finished: by a crash of the lock, or for a reason.
+type exit struct {
+	cause  cause.Cause
+	at     string // the line of the lock
+	detail string // see Judged.CrashDetail
+	reason string // why the lock cannot be judged; "": it is a crash
+}
+
+// crash says how the lock has ended the process, and where; "" if it has not.
+func (e exit) crash() string {
+	switch e.cause {
+	case cause.Fatal:
+		return i18n.Sprintf("The lock ends the process at %s:\n%s", e.at, e.detail)
+	case cause.Exit:
+		return i18n.Sprintf("The lock ends the process at %s:\n%s", e.at, "fatal error: the lock calls "+e.detail)
+	case cause.SilentExit:
+		return i18n.Text("The process ended during this step. Does the lock call os.Exit or log.Fatal?")
+	case cause.Deadlock:
+		return i18n.Sprintf("The lock is blocked at %s: it waits for a mutex that another call holds.", e.at)
+	case cause.BlockedGoroutine:
+		return i18n.Sprintf("A goroutine of the lock never ends. It is blocked at %s (%s).", e.at, e.detail)
+	case cause.OpenSubscription:
+		return i18n.Text("A subscription is never closed. Does every return path of the lock close it?")
+	case cause.OutOfMemory:
+		return i18n.Sprintf("The lock uses more and more memory at %s.", e.at)
+	case cause.Stuck:
+		return i18n.Sprintf("The lock does not return from %s. Is there a loop without an end, or without a pause?", e.at)
+	}
+	return ""
+}
+
+func notInLock(line string) exit {
+	return exit{cause: cause.EndedElsewhere, detail: line, reason: i18n.Sprintf("the process ended, but not in the lock: %s", line)}
+}
+
+// explainExit explains the end of a child process: by what it has reported, or else by what the Go runtime and package
+// testing have printed. printed is the output before that.
+func (p *executable) explainExit(ending parent.Ending, output string) (printed string, e exit) {
 	output = p.lock.RealPaths(output)
-	if before, after, refused := strings.Cut(output, "\n"+standin.Refused); refused {
-		if printed, stack, panicked := strings.Cut(before, "\npanic: "); panicked && p.adapter != "" {
-			reason, crash = p.explainPanic("panic: " + stack)
-			return printed, reason, crash
-		}
-		reason, _, _ = strings.Cut(after, "\n")
-		return before, reason, ""
+	if ending.Kind != "" {
+		return output, p.explainEnding(ending)
 	}
 	if fatal := fatalLine.FindStringIndex(output); fatal != nil {
 		line := strings.TrimSuffix(strings.TrimSpace(output[fatal[0]:fatal[1]]), " [recovered, repanicked]")
-		reason, crash = p.explainFatal(line, output, output[fatal[1]:])
-		return runnerLine.ReplaceAllString(output[:fatal[0]], ""), reason, crash
+		return runnerLine.ReplaceAllString(output[:fatal[0]], ""), p.explainFatal(parent.Ending{Reason: line, Stacks: output[fatal[1]:]})
 	}
 	if failed := failLine.FindStringIndex(output); failed != nil {
-		return output[:failed[0]], "a repeated run of the lock had a different result", ""
+		return output[:failed[0]], exit{cause: cause.Irreproducible, reason: i18n.Text("a repeated run of the lock had a different result")}
 	}
-	return output, "", "The process ended during this step. Does the lock call os.Exit or log.Fatal?"
+	return output, exit{cause: cause.SilentExit}
 }
 
-// explainFatal explains a fatal line. dump has the goroutines that follow it.
-func (p *program) explainFatal(line, output, dump string) (reason, crash string) {
-	at, found := p.findPosition(dump)
+// explainEnding explains why the lab has ended the process.
+func (p *executable) explainEnding(ending parent.Ending) exit {
+	ending.Stacks = p.lock.RealPaths(ending.Stacks)
+	reason, _, _ := strings.Cut(p.lock.RealPaths(ending.Reason), "\n") // it may quote an error of several lines
 	switch {
-	case !found && subscription.MatchString(output):
-		return "", "A subscription is never closed. Does every return path of the lock close it?"
-	case !found:
-		return "the process ended, but not in the lock: " + line, ""
-	case strings.HasPrefix(at.state, "sync."):
-		return "", fmt.Sprintf("The lock is blocked at %s: it waits for a mutex that another call holds.", at.inner)
-	case strings.HasPrefix(line, "panic: deadlock: "):
-		return "", fmt.Sprintf("A goroutine of the lock never ends. It is blocked at %s (%s).", at.inner, at.state)
-	case strings.HasPrefix(line, standin.MemoryLine):
-		return "", fmt.Sprintf("The lock uses more and more memory at %s.", at.inner)
-	case line == standin.StuckLine:
-		return "", fmt.Sprintf("The lock does not return from %s. Is there a loop without an end, or without a pause?", at.outer)
+	case ending.Kind == parent.Exit || ending.Kind == parent.Stuck || ending.Kind == parent.OutOfMemory:
+		return p.explainFatal(ending)
+	case ending.Kind == parent.OwnConnection:
+		return exit{cause: cause.OwnConnection, reason: reason}
+	case ending.Stacks != "" && p.adapter != "":
+		return p.explainPanic(ending.Stacks)
 	}
-	return "", fmt.Sprintf("The lock ends the process at %s:\n%s", at.inner, line)
+	return exit{cause: cause.ProgramRefused, reason: reason}
+}
+
+// explainFatal finds the lock in the stacks. An ending without a kind has the fatal line of the Go runtime as its reason.
+func (p *executable) explainFatal(ending parent.Ending) exit {
+	at, found := p.findPosition(ending.Stacks)
+	switch {
+	case !found && subscription.MatchString(ending.Stacks):
+		return exit{cause: cause.OpenSubscription}
+	case !found:
+		return notInLock(ending.Reason)
+	case strings.HasPrefix(at.state, "sync."):
+		return exit{cause: cause.Deadlock, at: at.inner}
+	case ending.Kind == parent.OutOfMemory:
+		return exit{cause: cause.OutOfMemory, at: at.inner}
+	case ending.Kind == parent.Stuck:
+		return exit{cause: cause.Stuck, at: at.outer}
+	case ending.Kind == parent.Exit:
+		return exit{cause: cause.Exit, at: at.inner, detail: ending.Brief}
+	case strings.HasPrefix(ending.Reason, "panic: deadlock: "):
+		return exit{cause: cause.BlockedGoroutine, at: at.inner, detail: at.state}
+	}
+	return exit{cause: cause.Fatal, at: at.inner, detail: ending.Reason}
 }
 
 var (
-	fatalLine    = regexp.MustCompile(`(?m)^(panic: |fatal error: |` + standin.StuckLine + `|` + standin.MemoryLine + `).*$`)
+	fatalLine    = regexp.MustCompile(`(?m)^(panic: |fatal error: ).*$`)
 	subscription = regexp.MustCompile(`go-redis/v9\.\(\*(PubSub|channel)\)`)
 	failLine     = regexp.MustCompile(`(?m)^--- FAIL: `)
 	runnerLine   = regexp.MustCompile(`(?m)^(runtime: | *--- FAIL: ).*\n`) // printed before a fatal line
 )
+
+// secondRegistration matches the panic of a library in which the second copy of a package registers the same name.
+var secondRegistration = regexp.MustCompile(`(?s)panic: [^\n]*(duplicate|already registered|called twice|redefined|Reuse of|` +
+	`multiple registrations|conflicts with).*\nredislocklab/judged/[b-z]\d+/p\d+\.init`)
 
 // position is where a goroutine is in the lock's files. inner and outer are the innermost and the
 // outermost call: "stage3_lua/exercise/lock.go:52, in TryLock".
@@ -72,7 +122,7 @@ type position struct {
 
 // findPosition finds the goroutine in the lock's files that explains a crash: one that runs, then one
 // that waits for a mutex, then the first.
-func (p *program) findPosition(dump string) (position, bool) {
+func (p *executable) findPosition(dump string) (position, bool) {
 	var positions []position
 	for _, g := range stacktrace.Parse(dump) {
 		state, _, _ := strings.Cut(g.State, "(") // without "(durable)"
@@ -111,7 +161,7 @@ func priority(state string) int {
 }
 
 // callInLock describes a call in the lock's files, which it names as the user knows them.
-func (p *program) callInLock(f stacktrace.Frame) (string, bool) {
+func (p *executable) callInLock(f stacktrace.Frame) (string, bool) {
 	if !slices.Contains(p.Homes, filepath.Dir(f.File)) {
 		return "", false
 	}
@@ -119,11 +169,11 @@ func (p *program) callInLock(f stacktrace.Frame) (string, bool) {
 }
 
 // describe names the file, the line and the function of a call.
-func (p *program) describe(f stacktrace.Frame) string {
+func (p *executable) describe(f stacktrace.Frame) string {
 	if filepath.IsAbs(f.File) { // unless it was built with -trimpath
 		f.File = p.lock.Relative(f.File)
 	}
-	return fmt.Sprintf("%s:%d, in %s", f.File, f.Line, shortName(f.Function))
+	return i18n.Sprintf("%s:%d, in %s", f.File, f.Line, shortName(f.Function))
 }
 
 // shortName shortens "redislocklab/stage3_lua/exercise.(*Lock).Lock.func1" to "Lock".

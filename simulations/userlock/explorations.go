@@ -2,11 +2,11 @@ package userlock
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
@@ -84,22 +84,24 @@ func (c Conclusion) Untried() string {
 		if f.Verdict != verdict.Stopped {
 			continue
 		}
-		withFault := ""
-		if f.Bounds.Faults > 0 {
-			withFault = " with a fault"
+		full := f.Run != nil && f.Bounds.MaxStates > 0 && f.Run.States >= f.Bounds.MaxStates
+		actors, faults := max(f.Bounds.Actors, 2), f.Bounds.Faults
+		switch {
+		case full && faults > 0:
+			return i18n.Text("the judge has not enough memory for every interleaving with a fault; use smaller bounds")
+		case full:
+			return i18n.Text("the judge has not enough memory for every interleaving; use smaller bounds")
+		case faults > 0:
+			return i18n.Sprintf("there are too many interleavings with a fault to try all; ACTORS=%d FAULTS=%d tries all, which may take long", actors, faults)
 		}
-		if f.Run != nil && f.Bounds.MaxStates > 0 && f.Run.States >= f.Bounds.MaxStates {
-			return "the judge has not enough memory for every interleaving" + withFault + "; use smaller bounds"
-		}
-		return fmt.Sprintf("there are too many interleavings%s to try all; ACTORS=%d FAULTS=%d tries all, which may take long",
-			withFault, max(f.Bounds.Actors, 2), f.Bounds.Faults)
+		return i18n.Sprintf("there are too many interleavings to try all; ACTORS=%d FAULTS=%d tries all, which may take long", actors, faults)
 	}
 	return ""
 }
 
 // exploreWithin explores for at most so long. 0: there is no time limit.
 func (s *session) exploreWithin(timeLimit time.Duration, bounds explorer.Bounds) Finding {
-	return s.independently(func() Finding { return s.exploreOnce(timeLimit, bounds) })
+	return s.kind.independently(func() Finding { return s.exploreOnce(timeLimit, bounds) })
 }
 
 func (s *session) exploreOnce(timeLimit time.Duration, bounds explorer.Bounds) Finding {
@@ -109,7 +111,7 @@ func (s *session) exploreOnce(timeLimit time.Duration, bounds explorer.Bounds) F
 	return f.with(explorer.ExploreWhile(s.t, s.subject, bounds, func(soFar verdict.Report) bool {
 		f.Schedules = soFar.Schedules
 		s.report(f)
-		if s.program != nil && s.program.KeepsState() { // the exploration is repeated
+		if s.kind.keepsState() { // the exploration is repeated
 			return false
 		}
 		return timeLimit == 0 || time.Since(start) < timeLimit

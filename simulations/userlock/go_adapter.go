@@ -3,15 +3,18 @@ package userlock
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"os"
+	"path"
 	"path/filepath"
-	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/foreign"
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/stacktrace"
 )
 
 // goAdapter returns the absolute path of the Go file that Program names, or "" if Program is a command.
@@ -33,7 +36,7 @@ func (l Lock) goAdapter(root string) string {
 }
 
 // buildAdapter builds an adapter in Go once for all processes, and returns the command that starts it.
-func (p *program) buildAdapter(ctx context.Context, file string) (command string, err error) {
+func (p *executable) buildAdapter(ctx context.Context, file string) (command string, err error) {
 	source := p.lock
 	source.Folder = filepath.Dir(file)
 	path, err := source.BuildAdapter(ctx, filepath.Base(file), p.temp)
@@ -42,9 +45,6 @@ func (p *program) buildAdapter(ctx context.Context, file string) (command string
 	}
 	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'", err
 }
-
-// nextStep follows the reason why a lock in Go needs an adapter.
-const nextStep = "; copy %s to %s, write the calls of your lock into it, and run `%s`"
 
 // withNextStep adds to a reason which adapter to copy, and which command to run. An exercise needs no adapter, and a
 // program has one.
@@ -63,28 +63,52 @@ func (l Lock) withNextStep(reason, adapter string, source foreign.Lock) string {
 	if root := source.Relative(source.Root); root != "." && strings.HasPrefix(command, "make ") { // in a test of the project
 		command = strings.Replace(commands.Make("judge", argument(filepath.ToSlash)), "make", "make -C "+root, 1)
 	}
-	return reason + fmt.Sprintf(nextStep, source.Relative(filepath.Join(source.Root, adapter)), source.Relative(target), command)
+	return i18n.Sprintf("%s; copy %s to %s, write the calls of your lock into it, and run `%s`",
+		reason, source.Relative(filepath.Join(source.Root, adapter)), source.Relative(target), command)
 }
 
-// needsProcess matches the reasons why a lock can be judged only in a process of its own.
-var needsProcess = regexp.MustCompile(`^the lock opens its own connection|^New starts a goroutine that never ends|` +
-	`it seems to serve the whole process$|for something that is not simulated$|^` + registersTwice)
+// needOwnProcess are the causes for which a lock can be judged only as a program.
+var needOwnProcess = []cause.Cause{cause.OwnConnection, cause.GoroutineOfNew, cause.ServesProcess, cause.NotSimulated, cause.RegistersTwice}
 
-// addNextSteps adds the next step to each reason of a result that a program avoids.
-func (l Lock) addNextSteps(j *Judged, source foreign.Lock) {
-	add := func(reason *string) {
-		if needsProcess.MatchString(*reason) {
-			*reason = l.withNextStep(*reason, foreign.ProgramAdapter, source)
+// addNextSteps adds the next step to each reason that a program avoids.
+func (p *executable) addNextSteps(o *outcome) {
+	add := func(why cause.Cause, reason *string) {
+		if *reason != "" && slices.Contains(needOwnProcess, why) {
+			*reason = p.named.withNextStep(*reason, foreign.ProgramAdapter, p.lock)
 		}
 	}
-	add(&j.Reason)
-	for i := range j.Findings {
-		add(&j.Findings[i].Reason)
+	add(o.exit.cause, &o.exit.reason)
+	for i, f := range o.Findings {
+		add(f.Cause, &o.Findings[i].Reason)
 	}
 }
 
-const registersTwice = "the lock registers a name in a package that all simulated processes share"
-
-// secondRegistration matches the panic of a library in which the second copy of a package registers the same name.
-var secondRegistration = regexp.MustCompile(`(?s)panic: [^\n]*(duplicate|already registered|called twice|redefined|Reuse of|` +
-	`multiple registrations|conflicts with).*\nredislocklab/judged/[b-z]\d+/p\d+\.init`)
+// explainPanic explains the panic of a program in Go. It is the fault of the lock, unless it happens
+// in the adapter, or while the program starts or creates the lock.
+func (p *executable) explainPanic(dump string) exit {
+	line, _, _ := strings.Cut(dump, "\n")
+	goroutines := stacktrace.Parse(dump)
+	if len(goroutines) == 0 {
+		return notInLock(line)
+	}
+	g := goroutines[0]
+	calls := func(method string) bool {
+		return slices.ContainsFunc(g.Frames, func(f stacktrace.Frame) bool { return f.Function == "main.(*labHolder)."+method })
+	}
+	inUse := g.CreatedBy.File != "" || calls("answer") && !calls("create")
+	frames := slices.DeleteFunc(slices.Clone(g.Frames), func(f stacktrace.Frame) bool {
+		return f.Function == "panic" || strings.HasPrefix(f.Function, "runtime.") || strings.HasSuffix(f.File, "_lab_runner.go")
+	})
+	ofLock := slices.DeleteFunc(slices.Clone(frames), func(f stacktrace.Frame) bool {
+		return path.Base(f.File) == filepath.Base(p.named.Program)
+	})
+	switch {
+	case inUse && len(ofLock) > 0:
+		home := path.Dir(ofLock[len(ofLock)-1].File) // of the package that the adapter calls
+		inner := slices.IndexFunc(ofLock, func(f stacktrace.Frame) bool { return path.Dir(f.File) == home })
+		return exit{cause: cause.Fatal, at: p.describe(ofLock[inner]), detail: line}
+	case len(frames) > 0:
+		return exit{cause: cause.ProgramRefused, reason: i18n.Sprintf("the adapter fails at %s: %s", p.describe(frames[0]), line)}
+	}
+	return notInLock(line)
+}

@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/foreign"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/verdict"
 )
 
@@ -95,8 +96,10 @@ func TestPackageAdapterWithoutNilCheck(t *testing.T) {
 			"return h.lock.Acquire(ctx, ttl)", "ok, err := h.lock.TryLock(ctx, ttl); if ok { h.handle = h.lock }; return ok, err")})
 	c := conclude(t, Lock{Folder: "lock/testdata/judge", Dir: dir, Bounds: explorer.Bounds{Actors: 2, Faults: 2}})
 	require.Equal(t, verdict.Broken, c.Verdict, c.Compiler+c.Reason)
-	require.Equal(t, needsNilCheck, c.Explorations[0].Remark())
-	require.True(t, slices.ContainsFunc(c.Rules, func(f Finding) bool { return !f.Convention && f.asViolation().Remark() == needsNilCheck }))
+	require.Equal(t, cause.PanicUnacquired, c.Explorations[0].Cause)
+	remark := c.Explorations[0].Remark()
+	require.Contains(t, remark, "nil")
+	require.True(t, slices.ContainsFunc(c.Rules, func(f Finding) bool { return !f.Convention && f.asViolation().Remark() == remark }))
 }
 
 func TestProgramMayBeCommand(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"redislocklab/simulations/foreign/standin"
-	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/verdict"
 )
@@ -17,7 +16,6 @@ func JudgeHandler(t *testing.T, processes []func() any) {
 	if !s.begin() {
 		return
 	}
-	i18n.Use(s.Language) // the database describes its steps while it runs
 	steps, err := s.handlerSteps(func(process int) any {
 		standin.Heart.Add(1)
 		markRun()

@@ -11,6 +11,7 @@ import (
 )
 
 func findKey(s *session) string {
+	s.useKind()
 	s.examine()
 	return s.results.Key
 }

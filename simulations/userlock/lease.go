@@ -1,10 +1,10 @@
 package userlock
 
 import (
-	"fmt"
 	"math"
 	"time"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
 )
@@ -40,18 +40,19 @@ func leaseRuleOf(first, second, tolerance time.Duration) leaseRule {
 	case first < shortestConstant || first > longestLease:
 	case near(growth, 0):
 		constant := func(time.Duration) time.Duration { return first }
-		return leaseRule{constant, true, fmt.Sprintf("The lease is always %s, whatever the TTL.", trace.Seconds(first))}
+		return leaseRule{constant, true, i18n.Sprintf("The lease is always %s, whatever the TTL.", trace.Seconds(first))}
 	case margin < 0: // a holder may rely on its TTL
+	case near(growth, secondTTL-firstTTL) && margin == 0:
 	case near(growth, secondTTL-firstTTL):
-		return withMargin(margin, "the TTL", func(ttl time.Duration) time.Duration { return ttl })
+		return withMargin(margin, i18n.Text("the TTL"), func(ttl time.Duration) time.Duration { return ttl })
 	case near(growth, roundUp(secondTTL)-firstTTL):
-		return withMargin(margin, "the TTL in whole seconds (rounded up)", roundUp)
+		return withMargin(margin, i18n.Text("the TTL in whole seconds (rounded up)"), roundUp)
 	case near(growth, secondTTL.Truncate(time.Second)-firstTTL):
-		return withMargin(margin, "the TTL in whole seconds (rounded down)", func(ttl time.Duration) time.Duration { return ttl })
+		return withMargin(margin, i18n.Text("the TTL in whole seconds (rounded down)"), func(ttl time.Duration) time.Duration { return ttl })
 	case margin == 0:
 	case factor <= largestFactor && math.Abs(float64(second)-factor*float64(secondTTL)) <= float64(time.Second):
 		multiple := func(ttl time.Duration) time.Duration { return time.Duration(math.Ceil(factor * float64(ttl))) }
-		return leaseRule{leaseOf: multiple, sentence: fmt.Sprintf("The lease is %.3g times the TTL.", factor)}
+		return leaseRule{leaseOf: multiple, sentence: i18n.Sprintf("The lease is %.3g times the TTL.", factor)}
 	}
 	return leaseRule{}
 }
@@ -60,13 +61,9 @@ func leaseRuleOf(first, second, tolerance time.Duration) leaseRule {
 // conversion here, because a lease may be up to a second shorter than expected.
 func withMargin(margin time.Duration, converted string, convert func(time.Duration) time.Duration) leaseRule {
 	rule := leaseRule{leaseOf: func(ttl time.Duration) time.Duration { return convert(ttl) + margin }}
-	switch {
-	case margin > 0:
-		rule.sentence = fmt.Sprintf("The lease is %s plus %s.", converted, trace.Seconds(margin))
-	case converted != "the TTL":
-		rule.sentence = fmt.Sprintf("The lease is %s.", converted)
-	default:
-		return leaseRule{}
+	rule.sentence = i18n.Sprintf("The lease is %s.", converted)
+	if margin > 0 {
+		rule.sentence = i18n.Sprintf("The lease is %s plus %s.", converted, trace.Seconds(margin))
 	}
 	return rule
 }

@@ -51,7 +51,7 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 			c := concludeWithFaults(t, lease)
 			require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Violations)
 			require.Contains(t, c.Assumptions, sentence)
-			requireTranslated(t, c)
+			requireModest(t, c)
 			overrun, _ := c.race("overrun")
 			require.Equal(t, verdict.Broken, overrun.Verdict, "the work must outlast this lease")
 

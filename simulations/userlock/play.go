@@ -3,7 +3,6 @@ package userlock
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"io"
 	"os"
 	"strconv"
@@ -13,25 +12,26 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/foreign/standin"
 	"redislocklab/simulations/game"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/parent"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/translate"
 )
 
 // Play runs the game with this lock in a child process. Judged explains why the lock cannot be played, or
 // how it ended the process; otherwise it is empty.
 func (l Lock) Play(ctx context.Context, root string, in io.Reader, out io.Writer, terminal bool) (game.End, Judged, error) {
-	program, err := l.build(ctx, root)
+	built, err := l.build(ctx, root)
 	if err != nil {
 		judged, err := refused(err)
-		return 0, judged.printable(), err
+		return 0, judged, err
 	}
-	defer program.remove()
+	defer built.remove()
 	request := request{Lock: l, Play: "pipe"}
 	if terminal {
 		request.Play = "terminal"
 	}
-	child, err := program.command(ctx, request)
+	child, err := built.command(ctx, request)
 	if err != nil {
 		return 0, Judged{}, err
 	}
@@ -40,16 +40,18 @@ func (l Lock) Play(ctx context.Context, root string, in io.Reader, out io.Writer
 	if err := run(child); err != nil {
 		return 0, Judged{}, err
 	}
-	if end := child.ProcessState.ExitCode() - gameExit; end >= 0 {
-		return game.End(end), Judged{}, nil
+	report, r, err := built.read()
+	if err != nil {
+		return 0, Judged{}, err
 	}
-	var judged Judged
-	judged.Printed, judged.Reason, judged.Crash = program.explainExit(stderr.String())
+	if r.Game != nil {
+		return *r.Game, Judged{}, nil
+	}
+	printed, exit := built.explainExit(report.Ending, stderr.String())
+	judged := Judged{Printed: printed}
+	judged.processEnded(exit)
 	return 0, judged.printable(), nil
 }
-
-// gameExit is added to the exit status of a child process whose game has ended.
-const gameExit = 100
 
 // playGame runs in the child process.
 func (s *session) playGame() game.End {
@@ -60,11 +62,10 @@ func (s *session) playGame() game.End {
 			standin.Heart.Add(1)
 		}
 	}()
-	if s.examine(); s.RealTime != "" {
-		fmt.Fprintf(os.Stderr, "\n%s%s, so its schedules cannot be simulated\n", standin.Refused, s.RealTime)
-		os.Exit(1)
+	s.examine()
+	if s.RealTime != "" {
+		parent.End(parent.Ending{Kind: parent.Refused, Reason: s.whyNoSchedules()})
 	}
-	translate.Use(os.Getenv("LAB_LANG"))
 	commands.CallWith(cmp.Or(os.Getenv(commands.CallerVariable), "make"))
 	g := game.Game{
 		T: s.t, Levels: []locks.Subject{s.subject}, Bounds: s.Bounds,
@@ -74,7 +75,7 @@ func (s *session) playGame() game.End {
 			if n := s.Bounds.Actors; n != 0 && n != explorer.ActorsIn(schedule) {
 				actors = strconv.Itoa(n)
 			}
-			return commands.Fold(80, "Again:    ", commands.Make("replay-lock", s.argument(), schedule, commands.List(promises), actors)) + "\n"
+			return commands.Fold(80, i18n.Text("Again:    "), commands.Make("replay-lock", s.argument(), schedule, commands.List(promises), actors)) + "\n"
 		},
 	}
 	return g.Play()

@@ -163,9 +163,10 @@ func TestProgramWithFixedLease(t *testing.T) {
 	}
 	realredis.Start(t) // skips the test if it is not installed
 	lock := programWith(t, "fixed lease")
-	s := &session{request: request{Lock: lock, RealTime: "it renews"}, t: t, program: external.New(lock.Program, lock.Dir)}
-	defer s.program.Close()
-	s.subject, s.realTime, s.Race = s.program.Subject(), s.program.RealTime(), "gc-pause"
+	s := &session{request: request{Lock: lock, RealTime: "it renews"}, t: t}
+	s.useKind()
+	defer s.kind.(*program).processes.Close()
+	s.Race = "gc-pause"
 	s.examine()
 	require.Equal(t, "The lease is always 3s, whatever the TTL.", s.results.Lease)
 	step := s.replayStep()
@@ -181,7 +182,7 @@ func TestProgramWithFixedLease(t *testing.T) {
 	require.Contains(t, found.Reason, "is too long for races in real time")
 	require.NotContains(t, found.Reason, "Redisson", "the lock is not in Java")
 	s.Program = commands.Java("shop.Lock", ".")
-	require.Contains(t, s.whyNotInRealTime(), "Config.setLockWatchdogTimeout")
+	require.Contains(t, s.kind.(*program).whyTooSlow(), "Config.setLockWatchdogTimeout")
 }
 
 // If the runs cannot be reproduced, the judge tries again with new processes.
@@ -191,10 +192,9 @@ func TestProgramThatIsIrreproducibleAtFirst(t *testing.T) {
 	}
 	t.Setenv("STARTED", filepath.Join(t.TempDir(), "started"))
 	lock := programWith(t, "irreproducible at first")
-	s := &session{request: request{Lock: lock}, t: t, program: external.New(lock.Program, lock.Dir)}
-	defer s.program.Close()
-	s.Results = filepath.Join(t.TempDir(), "results")
-	s.subject = s.program.Subject()
+	s := &session{request: request{Lock: lock}, t: t}
+	s.useKind()
+	defer s.kind.(*program).processes.Close()
 	bounds := explorer.Bounds{Check: []judge.Invariant{judge.NoOrphan}}
 	require.Equal(t, verdict.NotJudged, s.exploreOnce(0, bounds).Verdict)
 	found := s.exploreWithin(0, bounds)

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/foreign"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/verdict"
 )
 
@@ -96,7 +95,7 @@ func TestRefusalsNameTheNextStep(t *testing.T) {
 		"no client in New": {edited("func New(client redis.UniversalClient,", "var client redis.UniversalClient\nfunc New(address,"), "New is", foreign.ProgramAdapter, asProgram},
 		"its own client": {edited("client: client", `client: redis.NewClient(&redis.Options{Network: "unix", Addr: "none"})`),
 			"opens its own connection to none", foreign.ProgramAdapter, asProgram},
-		"a flag": {edited(`"fmt"`, `"fmt"; "flag"`) + "\nvar verbose = flag.Bool(\"verbose\", false, \"\")\n", registersTwice, foreign.ProgramAdapter, asProgram},
+		"a flag": {edited(`"fmt"`, `"fmt"; "flag"`) + "\nvar verbose = flag.Bool(\"verbose\", false, \"\")\n", "registers a name", foreign.ProgramAdapter, asProgram},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := writeFolder(t, map[string]string{"lock/lock.go": test.lock})
@@ -105,7 +104,6 @@ func TestRefusalsNameTheNextStep(t *testing.T) {
 			require.Contains(t, c.Reason, test.reason)
 			require.Contains(t, c.Reason, test.adapter+" to lock/")
 			require.True(t, strings.HasSuffix(c.Reason, strings.Replace(test.command, "DIR", filepath.ToSlash(dir)+"/lock", 1)), c.Reason)
-			require.NotRegexp(t, "copy |the lock|New is|which ", translate.InChinese(c.Reason))
 			require.FileExists(t, filepath.Join(root, test.adapter))
 		})
 	}

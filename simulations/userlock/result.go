@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -31,6 +33,11 @@ type Judged struct {
 	Reason   string            // why the lock cannot be judged
 	Advice   string            // the likely mistake in an exercise
 	Printed  string            // by the lock; of an exercise, only in the last run
+
+	// The typed parts of Crash, or of Reason if there is no crash.
+	Cause       cause.Cause
+	CrashAt     string // the line of the lock: "lock.go:52, in TryLock"
+	CrashDetail string // the fatal line of the Go runtime, the function that exits, or the state of a blocked goroutine
 
 	// BoundToContext: the watchdog ends with the context that was passed to TryLock.
 	BoundToContext bool
@@ -58,18 +65,30 @@ func (j Judged) Last() (last Finding) {
 	return last
 }
 
+// add adds the results of another child. It has examined the lock again, and continued with the steps.
+func (j *Judged) add(next Judged) {
+	next.Findings, next.Printed = append(j.Findings, next.Findings...), j.Printed+next.Printed
+	next.Reason, next.Crash = j.Reason, j.Crash
+	next.Cause, next.CrashAt, next.CrashDetail = j.Cause, j.CrashAt, j.CrashDetail
+	*j = next
+}
+
 // processEnded records how the lock has ended the process in the last step. It returns whether it makes sense
 // to continue with the next step: after a simulated race, it does not.
-func (j *Judged) processEnded(reason, crash string) (canContinue bool) {
+func (j *Judged) processEnded(e exit) (canContinue bool) {
 	last := j.Last()
 	if last.RuleName == "" {
-		j.Reason, j.Crash = cmp.Or(j.Reason, reason), cmp.Or(j.Crash, crash)
-		return reason == "" && last.Bounds != nil || last.OnServer // a program may exit when it loses its lock
+		if j.Crash == "" && (j.Reason == "" || e.reason == "") {
+			j.Cause, j.CrashAt, j.CrashDetail = e.cause, e.at, e.detail
+		}
+		j.Reason, j.Crash = cmp.Or(j.Reason, e.reason), cmp.Or(j.Crash, e.crash())
+		return e.reason == "" && last.Bounds != nil || last.OnServer // a program may exit when it loses its lock
 	}
-	last.Verdict, last.Message = verdict.Broken, crash // the lock breaks the rule by ending the process
-	if reason != "" {
-		last = last.with(verdict.Report{Verdict: verdict.NotJudged, Reason: reason})
+	last.Verdict, last.Message = verdict.Broken, e.crash() // the lock breaks the rule by ending the process
+	if e.reason != "" {
+		last = last.with(verdict.Report{Verdict: verdict.NotJudged, Reason: e.reason})
 	}
+	last.Cause = e.cause
 	j.Findings[len(j.Findings)-1] = last
 	return true
 }
@@ -80,6 +99,7 @@ type Finding struct {
 	Step    string
 	Verdict verdict.Verdict // "": the step has not finished
 	Reason  string          // why it is not judged
+	Cause   cause.Cause     // of a run that the lock has ended, or of Reason; decisions read this, and never a sentence
 
 	// What the step tries. All are zero for a schedule that is replayed, and for a group of rules.
 	Race       string           // its name
@@ -87,6 +107,9 @@ type Finding struct {
 	Bounds     *explorer.Bounds // of an exploration
 	RuleName   string           // of a single rule of the contract
 	Convention bool             // the rule is a convention of this project's locks, and not a general one
+
+	// InvalidArguments: the rule passes some, such as a nil client.
+	InvalidArguments bool
 
 	Lease     time.Duration     // that the lock sets for world.TTL; 0: that TTL
 	Rules     int               // checked
@@ -110,6 +133,21 @@ type Finding struct {
 	//
 	// Deprecated: use Replay.
 	Again string `json:"-"`
+}
+
+// with returns the finding with the result of a run or of an exploration. Nothing else copies the fields of a run.
+func (f Finding) with(r verdict.Report) Finding {
+	f.Verdict, f.Cause, f.Reason, f.Invariant = r.Verdict, r.Cause, r.Reason, r.Violation.Invariant
+	f.Commands, f.Schedules, f.Run = r.Trace.Commands(), r.Schedules, &r
+	return f
+}
+
+// Title returns Step in the language of the output.
+func (f Finding) Title() string {
+	if f.RuleName != "" {
+		return i18n.Sprintf("rule: %s", f.RuleName)
+	}
+	return i18n.Lookup(f.Step)
 }
 
 // Replay returns the race or the schedule that repeats the run; "" if there is none.
@@ -144,26 +182,17 @@ func (f Finding) Failure() string {
 	return strings.TrimSpace(f.Message)
 }
 
-// endedContext is the remark about trace.UnlockWithEndedContext.
-const endedContext = "Unlock gets the context of the wait, which can end while the holder works. " +
-	"It must release the lock all the same: context.WithoutCancel"
-
-// unacquired ends the text of a panic, and needsNilCheck is the remark about it.
-const (
-	unacquired    = "; Unlock was called without an acquisition"
-	needsNilCheck = "The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there."
-)
-
 // Remark explains a call of Unlock that may surprise: without an acquisition, or with the context of the wait, which looks
 // as if the simulator had ended it. It is "" for other runs.
 func (f Finding) Remark() string {
-	if strings.HasSuffix(f.Sentence(), unacquired) {
-		return needsNilCheck
+	if f.Cause == cause.PanicUnacquired && f.Rule == "" {
+		return i18n.Text("The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there.")
 	}
 	if f.Run == nil || !slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool { return e.Call == trace.UnlockWithEndedContext }) {
 		return ""
 	}
-	return endedContext
+	return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
+		"It must release the lock all the same: context.WithoutCancel")
 }
 
 // render fills the fields that are not in JSON. Only the parent process calls it.

@@ -1,11 +1,12 @@
 package userlock
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
@@ -23,13 +24,13 @@ func (c Conclusion) tested() (sentences []string) {
 		}
 	}
 	if len(played) > 0 {
-		sentences = append(sentences, fmt.Sprintf("%d races.", len(played)))
+		sentences = append(sentences, i18n.Sprintf("%d races.", len(played)))
 	}
 	if last := c.lastExploration(); last.Verdict == verdict.Holds {
-		sentences = append(sentences, "E"+strings.TrimPrefix(last.Bounds.String(), "e")+".")
+		sentences = append(sentences, i18n.Sprintf("%s.", last.Bounds.Heading()))
 	}
 	if f, kept := c.longWork(); kept {
-		sentences = append(sentences, fmt.Sprintf("The watchdog, during work of up to %d leases.", races.LongWork(f.OnServer)))
+		sentences = append(sentences, i18n.Sprintf("The watchdog, during work of up to %d leases.", races.LongWork(f.OnServer)))
 	}
 	return sentences
 }
@@ -62,41 +63,44 @@ func (c Conclusion) notTested() (sentences []string) {
 	var others []string
 	for _, method := range c.Ignored {
 		if signature, optional := signatures[method]; optional {
-			sentences = append(sentences, fmt.Sprintf("%s is not called, because its signature is not %s.", method, signature))
+			sentences = append(sentences, i18n.Sprintf("%s is not called, because its signature is not %s.", method, signature))
 		} else {
 			others = append(others, method)
 		}
 	}
 	if others != nil {
-		sentences = append(sentences, fmt.Sprintf("Other methods: %s.", strings.Join(others, ", ")))
+		sentences = append(sentences, i18n.Sprintf("Other methods: %s.", strings.Join(others, ", ")))
 	}
 	if c.Unseen != "" {
 		sentences = append(sentences, c.Unseen)
 	}
 	if c.selected {
-		sentences = append(sentences, fmt.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
+		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}
 	switch untried := c.Untried(); {
 	case untried != "":
-		sentences = append(sentences, fmt.Sprintf("Some interleavings: %s.", untried))
+		sentences = append(sentences, i18n.Sprintf("Some interleavings: %s.", untried))
 	case c.RealTime != "":
-		sentences = append(sentences, "Other interleavings, and the general rules.")
+		sentences = append(sentences, i18n.Text("Other interleavings, and the general rules."))
 	case c.Findings != nil && !c.lastExploration().hasVerdict():
-		sentences = append(sentences, "Other interleavings.")
+		sentences = append(sentences, i18n.Text("Other interleavings."))
 	case slices.Contains(c.Methods, "Lock") && !slices.Contains(c.Explorations[0].Checked, judge.BoundedWait) && !c.selected:
-		sentences = append(sentences, "Other interleavings of a process that waits.")
+		sentences = append(sentences, i18n.Text("Other interleavings of a process that waits."))
 	}
-	return append(sentences, c.racesNotPlayed()...)
+	reasons, names := c.racesNotPlayed()
+	for _, reason := range reasons {
+		sentences = append(sentences, i18n.Sprintf("Not run (%s): %s.", strings.Join(names[reason], ", "), reason))
+	}
+	return sentences
 }
 
-// racesNotPlayed names the races that have no result although the lock has the methods for them, with the reason.
-func (c Conclusion) racesNotPlayed() (sentences []string) {
-	var reasons []string
-	names := map[string][]string{}
+// racesNotPlayed names the races that have no result although the lock has the methods for them, for each reason.
+func (c Conclusion) racesNotPlayed() (reasons []string, names map[string][]string) {
+	names = map[string][]string{}
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
 		race, _ := races.Find(f.Race)
 		_, played := c.race(f.Race)
-		lacksMethod := f.Verdict == verdict.NotOffered && (race.Waits || race.Renews || race.Watchdog || f.Reason == runsInRealTime)
+		lacksMethod := f.Verdict == verdict.NotOffered && (race.Waits || race.Renews || race.Watchdog || f.Cause == cause.RunsInRealTime)
 		if played || lacksMethod || f.Reason == "" || slices.Contains(names[f.Reason], f.Race) {
 			continue
 		}
@@ -105,10 +109,21 @@ func (c Conclusion) racesNotPlayed() (sentences []string) {
 		}
 		names[f.Reason] = append(names[f.Reason], f.Race)
 	}
-	for _, reason := range reasons {
-		sentences = append(sentences, fmt.Sprintf("Not run (%s): %s.", strings.Join(names[reason], ", "), reason))
+	return reasons, names
+}
+
+// OtherReasons returns why races are not judged, unless the verdict or NotTested says it.
+func (c Conclusion) OtherReasons() (others []string) {
+	known, _ := c.racesNotPlayed()
+	if c.Verdict == verdict.NotJudged { // NotTested is empty
+		known = []string{c.Reason}
 	}
-	return sentences
+	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
+		if f.Verdict == verdict.NotJudged && !slices.Contains(known, f.Reason) && !slices.Contains(others, f.Reason) {
+			others = append(others, f.Reason)
+		}
+	}
+	return others
 }
 
 func (c Conclusion) assumptions() []string {
@@ -116,23 +131,23 @@ func (c Conclusion) assumptions() []string {
 		return nil
 	}
 	sentences := []string{
-		fmt.Sprintf("The client gives up a command after %s. With a longer read timeout, or none, calls can take longer.", sim.DefaultReadTimeout),
-		"All clocks run at the same speed, and Redis does not lose the key.",
+		i18n.Sprintf("The client gives up a command after %s. With a longer read timeout, or none, calls can take longer.", sim.DefaultReadTimeout),
+		i18n.Text("All clocks run at the same speed, and Redis does not lose the key."),
 	}
 	if c.Lease != "" {
-		sentences = append(sentences, c.Lease, "Callers know this lease. The times of the races are stretched with it.")
+		sentences = append(sentences, c.Lease, i18n.Text("Callers know this lease. The times of the races are stretched with it."))
 	}
 	if slices.Equal(c.Renews, []string{"Lock"}) {
-		sentences = append(sentences, "Callers use Lock for long work, because TryLock starts no watchdog.")
+		sentences = append(sentences, i18n.Text("Callers use Lock for long work, because TryLock starts no watchdog."))
 	}
 	if c.Renews != nil {
-		sentences = append(sentences, "Callers repeat an Unlock that fails. Otherwise, the watchdog may keep the lock for ever.")
+		sentences = append(sentences, i18n.Text("Callers repeat an Unlock that fails. Otherwise, the watchdog may keep the lock for ever."))
 	}
 	if c.BoundToContext {
-		sentences = append(sentences, "The context passed to TryLock lasts until Unlock, because the watchdog ends with it.")
+		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because the watchdog ends with it."))
 	}
-	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.panicked() && f.hasInvalidArguments() }) {
-		sentences = append(sentences, "Callers pass valid arguments, for example no nil client.")
+	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.panicked() && f.InvalidArguments }) {
+		sentences = append(sentences, i18n.Text("Callers pass valid arguments, for example no nil client."))
 	}
 	return sentences
 }

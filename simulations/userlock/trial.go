@@ -2,27 +2,17 @@ package userlock
 
 import (
 	"context"
-	"strings"
-	"sync/atomic"
-	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/clienthook"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/world"
 )
 
 // nameOfSample is the name of the lock in a trial.
 const nameOfSample = "order"
-
-// The ways in which a lock does not work at all.
-const (
-	cannotAcquire  = "no process can acquire the lock, although it is free"
-	doesNotRelease = "Unlock does not release the lock"
-)
 
 // trial is one use of the lock on an empty server, without any fault.
 type trial struct {
@@ -36,33 +26,12 @@ type trial struct {
 	problem    string // why the lock does not work at all; "": it works
 }
 
-// runTrial returns the trial with its results. A lock in Go runs in the simulation, and a program in real time.
-func (s *session) runTrial(t trial) trial {
-	if s.Program != "" {
-		s.withRedis(func(connect func() redis.UniversalClient) {
-			t.run(s.realTime, connect, s.program.AwaitCommandBetweenCalls)
-		})
-		return t
-	}
-	results := make(chan trial, 1) // the bubble is abandoned if the lock panics or hangs, which the races report
-	_ = embedded.TryInBubble(s.t, func(_ *testing.T, connect func() redis.UniversalClient) {
-		var watched commandLog
-		own := t
-		defer func() { results <- own }()
-		own.run(s.subject, watched.observing(connect), watched.await)
-	})
-	select {
-	case t = <-results:
-	default:
-	}
-	return t
-}
-
 // run lets one process acquire and release the lock, and then another one.
 func (t *trial) run(subject locks.Subject, connect func() redis.UniversalClient, awaitCommand func(time.Duration) string) {
 	ctx, observer := context.Background(), connect()
-	first, acquired := t.acquire(subject, 0, connect(), cannotAcquire)
-	if t.held = leasesOf(ctx, observer); !acquired {
+	first, acquired := t.acquire(subject, 0, connect(), i18n.Text("no process can acquire the lock, although it is free"))
+	t.held = leasesOf(ctx, observer)
+	if !acquired {
 		return
 	}
 	if t.work > 0 {
@@ -70,7 +39,7 @@ func (t *trial) run(subject locks.Subject, connect func() redis.UniversalClient,
 	}
 	_ = first.Unlock(ctx)
 	t.free = leasesOf(ctx, observer)
-	if second, acquired := t.acquire(subject, 1, connect(), doesNotRelease); acquired {
+	if second, acquired := t.acquire(subject, 1, connect(), i18n.Text("Unlock does not release the lock")); acquired {
 		_ = second.Unlock(ctx)
 	}
 }
@@ -97,33 +66,10 @@ func (t *trial) acquire(subject locks.Subject, process int, client redis.Univers
 		acquired, err = lock.TryLock(ctx, t.ttl)
 	}
 	if !acquired {
-		if t.problem = problem; err != nil {
-			t.problem += ": " + err.Error()
+		t.problem = problem
+		if err != nil {
+			t.problem = i18n.Sprintf("%s: %s", problem, err)
 		}
 	}
 	return lock, acquired
-}
-
-// commandLog has the name of the last command that some simulated clients have sent.
-type commandLog struct{ last atomic.Pointer[string] }
-
-func (l *commandLog) observing(connect func() redis.UniversalClient) func() redis.UniversalClient {
-	return func() redis.UniversalClient {
-		client := connect()
-		client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
-			l.last.Store(new(strings.ToUpper(cmds[0].Name())))
-			return send(ctx, cmds)
-		}))
-		return client
-	}
-}
-
-// await lets the time pass, and says which command was sent meanwhile; "": none.
-func (l *commandLog) await(d time.Duration) string {
-	time.Sleep(d / 100) // for what still belongs to the acquisition
-	l.last.Store(nil)
-	if time.Sleep(d); l.last.Load() == nil {
-		return ""
-	}
-	return "the lock sends " + *l.last.Load()
 }

@@ -1,8 +1,12 @@
-// Package userlock judges a lock in any folder. The lock runs in a child process, because it may panic,
-// exit or never return. Start with Lock.Run in this file. In the parent, program.go builds and starts the
-// child, result.go has what it returns, and crash.go explains how it ended if the lock ended it. In the
-// child, child.go receives the request, examine.go looks at the lock, and steps.go and all_steps.go judge it.
-// handler.go judges an exercise of the ticket shop instead. conclusion.go draws the conclusion from the result.
+// Package userlock judges a lock in any folder, or a program. The lock runs in a child process, because it may panic,
+// exit or never return. Lock.Run in this file shows the whole flow.
+//
+// In the parent, build.go builds the child, start.go runs it, and crash.go explains how it ended. result.go has what it
+// returns, through package parent. conclusion.go draws the conclusion, by the table in policy.go.
+//
+// In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
+// explorations and rules. go_lock.go and program.go have what differs between a lock in Go and a program. handler.go judges
+// an exercise of the ticket shop instead. docs/architecture.md lists what is tried more than once.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package userlock
@@ -15,8 +19,9 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/external"
 	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/parent"
 	"redislocklab/simulations/internal/shopcheck"
 )
 
@@ -80,53 +85,58 @@ const maxStarts = 3
 
 // Run builds the lock and judges it. root is the folder of go.mod. Some times a second, Run passes the
 // current step to progress, which may be nil. The result contains everything that is wrong with the lock;
-// an error means that the judge could not do its work.
+// an error means that the judge could not do its work. Judged.Conclude gives the verdict.
 func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Judged, error) {
-	judged, err := l.run(ctx, root, progress)
-	return judged.printable(), err
-}
-
-func (l Lock) run(ctx context.Context, root string, progress func(Finding)) (Judged, error) {
 	if progress == nil {
 		progress = func(Finding) {}
 	}
-	if l.needsBuild() {
-		progress(Finding{Step: BuildStep})
-	} else {
-		progress(Finding{Step: l.name()})
-	}
-	program, err := l.build(ctx, root)
+
+	// Build the lock together with the judge.
+	progress(Finding{Step: l.firstStep()})
+	built, err := l.build(ctx, root)
 	if err != nil {
 		return refused(err)
 	}
-	defer program.remove()
-	request := request{Lock: l}
+	defer built.remove()
+
 	var all Judged
+	request := request{Lock: l}
 	for starts := 1; ; starts++ {
-		next, remaining, err := program.judge(ctx, request, l.patience(), progress)
+		// A child examines the lock, and takes the remaining steps: see allSteps and checklistSteps.
+		child, err := built.judge(ctx, request, progress)
 		if err != nil {
-			return all, err
+			return all.printable(), err
 		}
-		if reason, found := external.NeedsRealTime(next.Reason); found && request.RealTime == "" {
-			all, request.RealTime, request.Remaining = Judged{}, reason, 0
+
+		// If a program cannot be simulated, begin again in real time.
+		if child.needsRealTime() && request.RealTime == "" {
+			all = Judged{}
+			request.Remaining, request.RealTime, request.MetLimit = 0, child.ending.Brief, child.ending.Kind == parent.MetLimit
 			continue
 		}
-		reason, crash := next.Reason, next.Crash
-		next.Findings, next.Printed = append(all.Findings, next.Findings...), all.Printed+next.Printed
-		next.Reason, next.Crash = all.Reason, all.Crash
-		if all = next; remaining == 0 {
-			return all, nil
+		all.add(child.Judged)
+		if child.Remaining == 0 {
+			return all.printable(), nil
 		}
-		canContinue := all.processEnded(reason, crash)
-		request.Remaining = remaining - 1
+
+		// The child has ended in a step. Another one takes the steps after that, if that makes sense.
+		canContinue := all.processEnded(child.exit)
+		request.Remaining = child.Remaining - 1
 		if request.Remaining == 0 || l.Checklist != nil { // a checklist ends at the first step that does not hold
-			return all, nil
+			return all.printable(), nil
 		}
 		if !canContinue || starts == maxStarts {
 			all.Incomplete = true
-			return all, nil
+			return all.printable(), nil
 		}
 	}
+}
+
+func (l Lock) firstStep() string {
+	if l.needsBuild() {
+		return i18n.Mark(BuildStep)
+	}
+	return l.name()
 }
 
 func (l Lock) patience() time.Duration {

@@ -261,7 +261,7 @@ func TestRuleThatABubbleCannotRun(t *testing.T) {
 // make raises GOGC for the compiler. That must not raise the memory that a lock can leak.
 func TestChildCollectsGarbageAsUsual(t *testing.T) {
 	t.Setenv("GOGC", "off")
-	child, err := new(program).command(t.Context(), request{})
+	child, err := new(executable).command(t.Context(), request{})
 	require.NoError(t, err)
 	require.Contains(t, child.Environ(), "GOGC=100")
 	require.NotContains(t, child.Environ(), "GOGC=off")

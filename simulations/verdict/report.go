@@ -78,6 +78,12 @@ func Of(w *world.World) Report {
 	return r
 }
 
+// OfMissingFeature returns the report on a lock that has used a feature that the embedded Redis lacks.
+func OfMissingFeature(feature string) Report {
+	reason := i18n.Sprintf("%s is unknown to the embedded Redis", i18n.Lookup(feature))
+	return Report{Verdict: NotJudged, Cause: cause.MissingFeature, Lacks: feature, Reason: reason}
+}
+
 // OfProblem returns the report on a lock that ended its run, as by a panic.
 func OfProblem(problem *bubble.Problem) Report {
 	if !problem.Fault {

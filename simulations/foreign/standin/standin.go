@@ -7,38 +7,43 @@ package standin
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"reflect"
 	"runtime"
 	"runtime/debug"
 	"strings"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/parent"
 )
 
-// Refused starts the line with which a process ends if it cannot judge a lock.
+// Refused started the line with which a process ended if it could not judge a lock.
+//
+// Deprecated: no process prints it.
 const Refused = "judge: the lock cannot be judged: "
 
 // Dial replaces a function that creates a client, such as redis.NewClient. The replacement ends the process
-// and prints the line of the lock and the address.
+// and reports the line of the lock and the address.
 func Dial[F any](newClient F) F {
 	return reflect.MakeFunc(reflect.TypeOf(newClient), func(args []reflect.Value) []reflect.Value {
-		fmt.Fprintf(os.Stderr, "\n%sthe lock opens its own connection%s (%s)\n", Refused, address(args[0]), caller())
-		os.Exit(1)
+		reason := i18n.Sprintf("the lock opens its own connection (%s)", caller())
+		if to := address(args[0]); to != "" {
+			reason = i18n.Sprintf("the lock opens its own connection to %s (%s)", to, caller())
+		}
+		parent.End(parent.Ending{Kind: parent.OwnConnection, Reason: reason})
 		return nil
 	}).Interface().(F)
 }
 
-// End replaces a function that ends the process, such as os.Exit. The replacement prints the stack first, in
-// the format of a fatal error.
+// End replaces a function that ends the process, such as os.Exit. The replacement reports the stack first.
 func End[F any](name string, end F) F {
 	return reflect.MakeFunc(reflect.TypeOf(end), func([]reflect.Value) []reflect.Value {
-		fmt.Fprintf(os.Stderr, "\nfatal error: the lock calls %s\n\n%s", name, debug.Stack())
-		os.Exit(1)
+		parent.End(parent.Ending{Kind: parent.Exit, Reason: "fatal error: the lock calls " + name, Brief: name, Stacks: string(debug.Stack())})
 		return nil
 	}).Interface().(F)
 }
 
-// address returns " to " and the address in the options of a client, or "".
+// address returns the address in the options of a client, or "".
 func address(options reflect.Value) string {
 	options = reflect.Indirect(options)
 	if options.Kind() != reflect.Struct {
@@ -46,7 +51,7 @@ func address(options reflect.Value) string {
 	}
 	for _, name := range []string{"Addr", "Addrs", "SentinelAddrs"} {
 		if field := options.FieldByName(name); field.IsValid() && !field.IsZero() {
-			return " to " + strings.Trim(fmt.Sprint(field.Interface()), "[]")
+			return strings.Trim(fmt.Sprint(field.Interface()), "[]")
 		}
 	}
 	return ""

@@ -1,7 +1,6 @@
 package standin
 
 import (
-	"fmt"
 	"os"
 	"runtime"
 	"runtime/metrics"
@@ -10,6 +9,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/cputime"
+	"redislocklab/simulations/internal/parent"
 )
 
 // UsualPatience is the longest CPU time without progress. One rule, one race, and one run of an exploration each
@@ -30,11 +30,13 @@ func init() {
 // PatienceVariable is the environment variable that starts the watch, with the longest CPU time without progress.
 const PatienceVariable = "JUDGE_PATIENCE"
 
-// A process that the watch ends prints one of these lines, and then the stacks of its goroutines.
+// The watch ends a process with one of these reasons, and reports the stacks of its goroutines.
 const (
 	StuckLine  = "workshop: no progress"
 	MemoryLine = "workshop: no memory"
 )
+
+var reasons = map[parent.Kind]string{parent.Stuck: StuckLine, parent.OutOfMemory: MemoryLine}
 
 const (
 	watchInterval = 50 * time.Millisecond
@@ -47,8 +49,8 @@ const (
 func watch(patience time.Duration) {
 	w := watcher{patience: patience}
 	for range time.Tick(watchInterval) {
-		if line := w.check(look()); line != "" {
-			giveUp(line)
+		if kind := w.check(look()); kind != "" {
+			parent.End(parent.Ending{Kind: kind, Reason: reasons[kind], Stacks: stacks()})
 		}
 	}
 }
@@ -78,8 +80,8 @@ type watcher struct {
 	idle     int   // consecutive looks at a process that waits
 }
 
-// check returns the line with which the process must end, or "".
-func (w *watcher) check(now sight) (line string) {
+// check returns why the process must end, or "".
+func (w *watcher) check(now sight) (kind parent.Kind) {
 	if now.heart != w.last.heart || w.last.inLock == nil {
 		w.last, w.idle = now, 0
 		return ""
@@ -90,11 +92,11 @@ func (w *watcher) check(now sight) (line string) {
 	}
 	switch {
 	case time.Duration(w.idle)*watchInterval > idleFactor*w.patience:
-		return StuckLine
+		return parent.Stuck
 	case now.heap > w.last.heap+maxGrowth && now.inLock():
-		return MemoryLine
+		return parent.OutOfMemory
 	case now.cpu > w.last.cpu+w.patience && now.inLock(): // the judge itself may compute for longer
-		return StuckLine
+		return parent.Stuck
 	}
 	return ""
 }
@@ -119,9 +121,4 @@ const judgedPackages = "redislocklab/judged/"
 func stacks() string {
 	text := make([]byte, 1<<20)
 	return string(text[:runtime.Stack(text, true)])
-}
-
-func giveUp(line string) {
-	fmt.Fprintf(os.Stderr, "\n%s\n\n%s", line, stacks())
-	os.Exit(1)
 }

@@ -4,6 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"redislocklab/simulations/internal/parent"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -16,9 +18,9 @@ func TestWatcher(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		at   func(look int) sight
-		want string
+		want parent.Kind
 	}{
-		"a loop without end in the lock":     {computes(true), StuckLine},
+		"a loop without end in the lock":     {computes(true), parent.Stuck},
 		"the judge computes for a long time": {computes(false), ""},
 		"progress": {func(look int) sight {
 			s := computes(true)(look)
@@ -26,17 +28,17 @@ func TestWatcher(t *testing.T) {
 			return s
 		}, ""},
 		"no CPU time, because of other programs": {func(int) sight { return sight{inLock: func() bool { return true }} }, ""},
-		"every goroutine waits":                  {func(int) sight { return sight{idle: true, inLock: func() bool { return false }} }, StuckLine},
+		"every goroutine waits":                  {func(int) sight { return sight{idle: true, inLock: func() bool { return false }} }, parent.Stuck},
 		"goroutines wait now and then":           {func(look int) sight { return sight{idle: look%100 > 0, inLock: func() bool { return false }} }, ""},
 		"the lock uses more and more memory": {func(look int) sight {
 			return sight{heap: uint64(look) << 26, inLock: func() bool { return true }}
-		}, MemoryLine},
+		}, parent.OutOfMemory},
 		"the judge remembers more and more states": {func(look int) sight {
 			return sight{heart: int64(look), heap: uint64(look) << 26, inLock: func() bool { return true }}
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, line := watcher{patience: patience}, ""
+			w, line := watcher{patience: patience}, parent.Kind("")
 			for look := 0; look < 1000 && line == ""; look++ {
 				line = w.check(test.at(look))
 			}

@@ -37,6 +37,29 @@ const (
 	MissingFeature Cause = "missing-feature"  // the embedded Redis lacks something that it uses
 )
 
+// How a lock ends the process that judges it.
+const (
+	Fatal            Cause = "fatal"       // a panic that nothing recovers, or a fatal error of the runtime
+	Exit             Cause = "exit"        // it calls os.Exit, or a function such as log.Fatal
+	SilentExit       Cause = "silent-exit" // the process has ended without a word
+	Deadlock         Cause = "deadlock"
+	BlockedGoroutine Cause = "blocked-goroutine"
+	OpenSubscription Cause = "open-subscription"
+	OutOfMemory      Cause = "out-of-memory"
+	Stuck            Cause = "stuck" // there is no progress
+)
+
+// Why make judge has no result for a lock, or for a step.
+const (
+	NotBuilt       Cause = "not-built"
+	Killed         Cause = "killed"            // the system has ended the process
+	EndedElsewhere Cause = "ended-elsewhere"   // the process has ended, but not in the lock
+	RegistersTwice Cause = "registers-twice"   // each copy of the lock's package registers the same name in a shared one
+	Irreproducible Cause = "irreproducible"    // a repeated run has another result
+	ProgramRefused Cause = "program-refused"   // a program or its adapter does not work
+	RunsInRealTime Cause = "runs-in-real-time" // another step has the result of the race
+)
+
 // What the test of a broken rule has observed.
 const (
 	Busy             Cause = "busy"               // a call has returned ErrBusy, and the rule expects another result

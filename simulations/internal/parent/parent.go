@@ -23,6 +23,7 @@ type Report struct {
 type Ending struct {
 	Kind   Kind
 	Reason string // in the language of the parent
+	Brief  string // Reason without the output of a program; for Exit, the function
 	Stacks string // of the goroutines that may explain it, as the Go runtime prints them
 }
 
