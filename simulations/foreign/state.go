@@ -65,7 +65,8 @@ func hasClient(t types.Type, visited map[types.Type]bool) bool {
 	if visited[t] || immutable(t) {
 		return false
 	}
-	if visited[t] = true; packageOf(t) == redisPackage {
+	visited[t] = true
+	if packageOf(t) == redisPackage {
 		return true
 	}
 	switch t := t.Underlying().(type) {

@@ -40,7 +40,8 @@ func TestLibrariesInAnApplication(t *testing.T) {
 					for range 2 {
 						run.Process(func(ctx context.Context, client *redis.Client) {
 							locked(ctx, client, func() {
-								if locktest.Step(ctx, "read"); sold == 0 {
+								locktest.Step(ctx, "read")
+								if sold == 0 {
 									locktest.Step(ctx, "write")
 									sold++
 								}
