@@ -44,15 +44,7 @@ func exploreShop(t *testing.T, handlers []shopcheck.Handler, situations []shopch
 }
 
 // Verdict says whether the handler keeps the data right.
-func (r shopRun) Verdict() verdict.Verdict {
-	switch {
-	case r.Err != nil:
-		return verdict.NotJudged
-	case r.Failure != "":
-		return verdict.Broken
-	}
-	return verdict.Holds
-}
+func (r shopRun) Verdict() verdict.Verdict { return shopcheck.Report(r.Result, r.Err).Verdict }
 
 // Address returns the fragment of the page's URL that opens the run: "case=pause&handler=stage3".
 func (r shopRun) Address() string {
