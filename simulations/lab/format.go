@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -105,10 +104,3 @@ func countSchedules(n int) string {
 
 // verdictColumn returns a verdict with the spaces before the text that follows it in a list.
 func verdictColumn(v verdict.Verdict) string { return drawing.Pad(7, v.Word()) + " " }
-
-func plural(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%s %ss", drawing.Thousands(n), what)
-}
