@@ -31,6 +31,7 @@ func (g *Generator) blocks() map[string]Block {
 		"article-verdicts":    {Write: g.articleVerdicts},
 		"races":               {Write: g.races},
 		"promises":            {Write: promises},
+		"faults":              {Write: faultTable},
 
 		// Source code.
 		"code":          {Args: 1, Write: g.code},

@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 	"time"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -102,7 +104,8 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 		text += "\n" + drawing.Fill(markdown.Width-4, i18n.Sprintf("not promised by this lock: %s", others))
 	}
 	if bounds.Faults == 0 {
-		text += "\n" + i18n.Text("not tried: a crash, a lost request, a lost reply, a pause, a delay (FAULTS=1)") + "\n"
+		untried := strings.Join(faults.AtSteps.Nouns(), i18n.TextIn("enumeration", ", "))
+		text += "\n" + drawing.Fill(markdown.Width-2, i18n.Sprintf("not tried: %s (FAULTS=1)", untried))
 	}
 	return text + "\n" + drawing.Fill(markdown.Width-2, i18n.Text(limits))
 }

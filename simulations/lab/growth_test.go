@@ -17,6 +17,9 @@ import (
 
 var growthRow = regexp.MustCompile(`(?m)^\| ([3-5]) \| ([2-4]) \| (.*) \|$`)
 
+// measuredFaults finds the letters of the faults with which the table was measured, so that a new fault changes no count.
+var measuredFaults = regexp.MustCompile("the faults `([a-z]+)`")
+
 // The pages have a copy of what make growth prints, because it takes minutes. This test repeats the explorations that take
 // less than a second.
 func TestGrowthTablesAreUpToDate(t *testing.T) {
@@ -24,6 +27,8 @@ func TestGrowthTablesAreUpToDate(t *testing.T) {
 		t.Skip("slow")
 	}
 	const quick = 1000 // states
+	measured := measuredFaults.FindStringSubmatch(readPage(t, "explorer.md"))
+	require.NotNil(t, measured, "the page must name the faults of its table")
 	rows, repeated := growthRows(t, "explorer.md"), 0
 	require.NotEmpty(t, rows)
 	require.Equal(t, rows, growthRows(t, "explorer.zh-CN.md"), "the Chinese page has other numbers")
@@ -35,7 +40,7 @@ func TestGrowthTablesAreUpToDate(t *testing.T) {
 			if n, err := strconv.Atoi(strings.ReplaceAll(states, ",", "")); err != nil || n > quick {
 				continue
 			}
-			r := explorer.Explore(t, simulations.Stages()[stage-1], explorer.Bounds{Actors: actors, Faults: faults})
+			r := explorer.Explore(t, simulations.Stages()[stage-1], explorer.Bounds{Actors: actors, Faults: faults, OnlyFaults: measured[1]})
 			require.Equal(t, fmt.Sprintf("%s / %s", drawing.Thousands(r.Schedules), drawing.Thousands(r.States)), cell,
 				"stage %d, %d processes, %d faults: run make growth", stage, actors, faults)
 			repeated++
@@ -45,7 +50,11 @@ func TestGrowthTablesAreUpToDate(t *testing.T) {
 }
 
 func growthRows(t *testing.T, page string) [][]string {
+	return growthRow.FindAllStringSubmatch(strings.ReplaceAll(readPage(t, page), "过多", "too many"), -1)
+}
+
+func readPage(t *testing.T, page string) string {
 	text, err := os.ReadFile("../docs/" + page)
 	require.NoError(t, err)
-	return growthRow.FindAllStringSubmatch(strings.ReplaceAll(string(text), "过多", "too many"), -1)
+	return string(text)
 }
