@@ -21,7 +21,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/judge-your-lock.md":     "judge",
 		"simulations/docs/articles.md":            "article-verdicts",
 		"simulations/docs/explorer.md":            "exploration-table exploration faults",
-		"simulations/docs/test-your-code.md":      "faults",
+		"simulations/docs/test-your-code.md":      "code code faults",
 		"simulations/docs/races.md":               "races promises",
 		"simulations/docs/game.md":                "play",
 		"simulations/docs/architecture.md":        "package-graph",

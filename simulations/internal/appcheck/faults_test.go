@@ -116,7 +116,11 @@ func TestPauseDelaysTheReply(t *testing.T) {
 }
 
 func TestTimelineOfAFaultHasNoRandomToken(t *testing.T) {
-	for _, steps := range []string{"Ak", "Aq", "Ar", "As"} {
+	for _, f := range faults.AtSteps {
+		if f.ID == faults.Crash { // the timeline has no command
+			continue
+		}
+		steps := "A" + f.Letter
 		result, err := Replay(t, lastTicket(1, withStage3(sell)), DefaultBounds(), steps)
 		require.NoError(t, err)
 		require.Contains(t, timeline(result), "SET lock:{ticket} NX", steps)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
 	"redislocklab/simulations/trace"
@@ -37,7 +38,7 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 	if p != nil {
 		e.Actor = p.Name
 	}
-	if e.Kind == trace.Lost {
+	if faults.EventOf(e.Kind).Result != "" { // Redis has not executed the command, so Register may not have seen it
 		r.labels.labelLost(p, e.Command)
 	}
 	if e.Callers != nil {
