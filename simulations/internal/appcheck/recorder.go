@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
 	"redislocklab/simulations/trace"
