@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/translate"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -16,28 +16,7 @@ import (
 func TestJudgeOutput(t *testing.T) {
 	lab := labWithBuiltStages(t)
 	text := lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0")
-	require.Regexp(t, `(?s)^stage2_owner_token
-
-Methods: TryLock, Unlock. Key: lock:\{order\}
-
-  race  .*
-  gc-pause +owner-only +BROKEN +holds +holds
-.*Every interleaving of 2 processes, up to 1 expiry, no fault:
-
-  BROKEN  owner-only, after [0-9]+ schedules
-.*
-General rules: [1-9][0-9]* kept.
-
-Conventions of this project: [1-9][0-9]* kept.
-.*<- was B's
-.*Again: make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA
-.*
-Do not use this lock: two processes can hold it, or write, at the same time.
-
-Stage 3 shows how to prevent this: make stage3
-
-BROKEN: owner-only \(two holders\)
-$`, text)
+	requireGolden(t, "judge", text)
 	story := text[strings.Index(text, "    clock"):strings.Index(text, "  Consequence")]
 	require.Contains(t, lab.run(nil, "replay-lock", "stage2_owner_token", "AAAtBA")+"\n", story, "a replay must print the same run")
 	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "nonsense"}, false), "no schedule")
@@ -55,7 +34,7 @@ func TestJudgeRefusesBadInputWithStatus2(t *testing.T) {
 
 // The reason why a lock cannot be judged is one sentence in the language of the output.
 func TestJudgeExplainsAWrongFolder(t *testing.T) {
-	t.Cleanup(func() { translate.Use("") })
+	t.Cleanup(func() { i18n.Use("") })
 	lab := newLab(t)
 	for folder, want := range map[string]string{
 		"../nowhere":          "not judged: there is no folder ../nowhere\n",

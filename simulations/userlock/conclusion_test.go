@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -108,4 +109,28 @@ func TestRemark(t *testing.T) {
 func TestViolationOfRuleNamesItsPromise(t *testing.T) {
 	f := Finding{Verdict: verdict.Broken, Rule: "Another call works.", Admitted: true, Message: "TryLock: expected false, got true\n"}
 	require.Equal(t, "exclusion: TryLock: expected false, got true.\n", f.asViolation().Story)
+}
+
+func TestPolicyForRules(t *testing.T) {
+	simulated := []Finding{{Race: "misdelete", Verdict: verdict.Holds}}
+	for name, test := range map[string]struct {
+		rule   Finding
+		races  []Finding
+		check  []judge.Invariant
+		broken []judge.Invariant
+	}{
+		"an ordinary failure":             {races: simulated},
+		"a panic":                         {rule: Finding{Cause: cause.Panic}, races: simulated, broken: only(judge.Sound)},
+		"an exit, in a convention":        {rule: Finding{Cause: cause.Exit, Convention: true}, races: simulated, broken: only(judge.Sound)},
+		"a panic for an invalid argument": {rule: Finding{Cause: cause.Panic, InvalidArguments: true}, races: simulated},
+		"a panic without a simulation":    {rule: Finding{Cause: cause.Panic}},
+		"only the words of a panic":       {rule: Finding{Message: "the lock panics at lock.go:1: no"}, races: simulated},
+		"a second holder":                 {rule: Finding{Admitted: true}, races: simulated, broken: only(judge.Exclusion)},
+		"a second holder in a convention": {rule: Finding{Admitted: true, Convention: true}, races: simulated},
+		"a second holder, with PROMISES":  {rule: Finding{Admitted: true}, races: simulated, check: only(judge.OwnerOnly)},
+	} {
+		test.rule.Verdict, test.rule.RuleName, test.rule.Rule = verdict.Broken, "works", "It works."
+		c := Judged{Findings: append([]Finding{test.rule}, test.races...)}.Conclude(Lock{Bounds: explorer.Bounds{Check: test.check}})
+		require.Equal(t, test.broken, c.Broken, name)
+	}
 }
