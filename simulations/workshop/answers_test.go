@@ -50,7 +50,7 @@ func TestAnswers(t *testing.T) {
 	var locks []userlock.Lock
 	for i, a := range all {
 		requests[i] = Request{Files: a.files(t), Patience: 3 * time.Second}
-		locks = append(locks, Exercises()[a.exercise-1].Lock(requests[i]))
+		locks = append(locks, All()[a.exercise-1].Lock(requests[i]))
 	}
 	together, err := userlock.BuildTogether(t.Context(), root, locks)
 	require.NoError(t, err)
@@ -59,7 +59,7 @@ func TestAnswers(t *testing.T) {
 		t.Run(fmt.Sprintf("exercise %d/%s", a.exercise, a.name), func(t *testing.T) {
 			t.Parallel()
 			requests[i].Together = together
-			judged, err := Exercises()[a.exercise-1].Run(t.Context(), root, requests[i])
+			judged, err := All()[a.exercise-1].Run(t.Context(), root, requests[i])
 			require.NoError(t, err)
 
 			require.Contains(t, judged.Compiler, a.compiler)
@@ -101,7 +101,7 @@ func TestAnswers(t *testing.T) {
 
 // files returns the starter of the exercise with the edits.
 func (a answer) files(t *testing.T) userlock.Files {
-	e := Exercises()[a.exercise-1]
+	e := All()[a.exercise-1]
 	files, err := e.Starter(root)
 	require.NoError(t, err)
 	if a.released {

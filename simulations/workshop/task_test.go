@@ -50,7 +50,7 @@ var statedBy = map[string]string{
 
 func TestTasksStateTheRulesThatAreChecked(t *testing.T) {
 	task := func(number int) string {
-		text, err := Exercises()[number-1].Task(root)
+		text, err := All()[number-1].Task(root)
 		require.NoError(t, err)
 		return text
 	}
