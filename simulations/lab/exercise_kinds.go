@@ -24,6 +24,9 @@ type exerciseKind struct {
 	line    func(workshop.Exercise, userlock.Finding) string      // of a check, in the list
 	run     func(userlock.Finding) string                         // that decides
 	remarks func(*Lab, workshop.Exercise, userlock.Judged) string // on what was not tried, and on the cost
+
+	crash  func(userlock.Judged) (sentence, fatal string) // how the code has ended the process
+	reason func(userlock.Judged) string                   // why it is not judged
 }
 
 var lockExercise = exerciseKind{
@@ -36,6 +39,8 @@ var lockExercise = exerciseKind{
 	line:      checkLine,
 	run:       violation,
 	remarks:   (*Lab).lockRemarks,
+	crash:     lockCrash,
+	reason:    func(j userlock.Judged) string { return j.Reason },
 }
 
 var handlerExercise = exerciseKind{
@@ -48,6 +53,8 @@ var handlerExercise = exerciseKind{
 	line:      situationLine,
 	run:       sales,
 	remarks:   (*Lab).handlerRemarks,
+	crash:     handlerCrash,
+	reason:    handlerReason,
 }
 
 func kindOf(e workshop.Exercise) exerciseKind {
@@ -88,7 +95,7 @@ func checkName(e workshop.Exercise, f userlock.Finding) string {
 	if f.Race != "" || e.IsHandler() { // the reader types these names
 		return f.Step
 	}
-	return i18n.Lookup(f.Step)
+	return f.Title()
 }
 
 // violation shows the run of a finding, and the rule or the promise that it breaks.

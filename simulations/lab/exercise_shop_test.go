@@ -4,11 +4,13 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
@@ -54,9 +56,24 @@ func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
 	e, err := workshop.Find("9")
 	require.NoError(t, err)
-	judged := userlock.Judged{Crash: "The lock ends the process at handler.go:4, in Buy:\npanic: no"}
-	for language, want := range map[string]string{"en": "The handler ends the process", "zh": "你的代码在 handler.go:4"} {
+	const at, aboutLock = "handler.go:4, in Buy", "a sentence of package userlock"
+	var all []userlock.Judged
+	for _, c := range []cause.Cause{
+		cause.Fatal, cause.Exit, cause.SilentExit, cause.Deadlock, cause.BlockedGoroutine, cause.OpenSubscription, cause.OutOfMemory, cause.Stuck,
+	} {
+		all = append(all, userlock.Judged{Cause: c, CrashAt: at, Crash: aboutLock})
+	}
+	for _, c := range []cause.Cause{cause.OwnConnection, cause.EndedElsewhere, cause.Irreproducible, cause.RegistersTwice} {
+		all = append(all, userlock.Judged{Cause: c, CrashAt: at, Reason: aboutLock})
+	}
+	withoutLine := []cause.Cause{cause.SilentExit, cause.OpenSubscription, cause.EndedElsewhere, cause.Irreproducible, cause.RegistersTwice}
+	for language, subject := range map[string]string{"en": " handler", "zh": "你的代码"} {
 		i18n.Use(language)
-		require.Contains(t, newLab(t).exerciseResult(e, workshop.Request{}, judged, false), want)
+		for _, judged := range all {
+			text := outcome(kindOf(e), judged)
+			require.Contains(t, text, subject, judged.Cause)
+			require.NotContains(t, text, aboutLock)
+			require.Equal(t, !slices.Contains(withoutLine, judged.Cause), strings.Contains(text, at), text)
+		}
 	}
 }

@@ -18,8 +18,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/excerpt"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
 )
 
@@ -236,18 +234,5 @@ func TestStartersMatchPreviousStage(t *testing.T) {
 		for _, line := range excerpt.Diff(excerpt.Lines(before), excerpt.Lines(after)) {
 			require.Regexp(t, `^  |^..(package .*)?\n$|^(`+differs+`)`, line, "exercise %d", e.Number)
 		}
-	}
-}
-
-func TestCrashOfAnExerciseIsTranslated(t *testing.T) {
-	i18n.Use("zh")
-	t.Cleanup(func() { i18n.Use("") })
-	for _, crash := range []string{
-		"The lock panics at lock.go:4: no.", "The lock never returns from lock.go:4.", "The lock loops without end at lock.go:4.",
-		"The lock leaves a goroutine behind, started at lock.go:4.", "The lock uses more and more memory at lock.go:4.",
-	} {
-		text := newLab(t).exerciseResult(workshop.Exercises()[0], workshop.Request{}, userlock.Judged{Crash: crash}, false)
-		require.Contains(t, text, "lock.go:4")
-		require.NotContains(t, text, "he lock")
 	}
 }

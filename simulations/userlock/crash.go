@@ -73,7 +73,7 @@ func (p *executable) explainEnding(ending parent.Ending) exit {
 	case ending.Kind == parent.Exit || ending.Kind == parent.Stuck || ending.Kind == parent.OutOfMemory:
 		return p.explainFatal(ending)
 	case ending.Kind == parent.OwnConnection:
-		return exit{cause: cause.OwnConnection, reason: reason}
+		return exit{cause: cause.OwnConnection, at: p.lock.RealPaths(ending.At), detail: ending.Brief, reason: reason}
 	case ending.Stacks != "" && p.adapter != "":
 		return p.explainPanic(ending.Stacks)
 	}

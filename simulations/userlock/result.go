@@ -37,7 +37,7 @@ type Judged struct {
 	// The typed parts of Crash, or of Reason if there is no crash.
 	Cause       cause.Cause
 	CrashAt     string // the line of the lock: "lock.go:52, in TryLock"
-	CrashDetail string // the fatal line of the Go runtime, the function that exits, or the state of a blocked goroutine
+	CrashDetail string // the fatal line of the Go runtime, the function that exits, the state of a blocked goroutine, or the address of the lock's own client
 
 	// BoundToContext: the watchdog ends with the context that was passed to TryLock.
 	BoundToContext bool

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strings"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -16,11 +17,6 @@ var (
 	luaIndexZero = regexp.MustCompile(`\b(KEYS|ARGV)\[0\]`)
 	lineComment  = regexp.MustCompile(`(//|--).*`) // of Go or Lua
 
-	// returnsNil matches a call in a transcript that returns redis.Nil, which may be wrapped.
-	returnsNil = regexp.MustCompile(`\(\) = .*redis: nil`)
-	// scriptReturnsNil matches such a call if its last command was a script.
-	scriptReturnsNil = regexp.MustCompile(`EVAL .* -> nil\n.*\(\) = .*redis: nil`)
-
 	looksLikeLua = regexp.MustCompile(`redis\.p?call|KEYS\[|ARGV\[`)
 	luaComment   = regexp.MustCompile(`--.*`)
 )
@@ -28,14 +24,14 @@ var (
 // commonMistake names a mistake with Lua, go-redis or a watchdog that explains a broken rule or race, or returns "".
 func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
-	case strings.Contains(f.Transcript, "(time.Duration)"):
+	case f.Cause == cause.SendsDuration:
 		return i18n.Text("go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds().")
-	case strings.HasPrefix(f.Message, "Unlock between two renewals"):
+	case f.Cause == cause.SlowUnlock:
 		return i18n.Text("Unlock waits until renew has returned, and renew still waits for its next renewal. " +
 			"A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done.")
-	case scriptReturnsNil.MatchString(f.Transcript):
+	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0.")
-	case returnsNil.MatchString(f.Transcript):
+	case f.Cause == cause.ReturnsNil:
 		return i18n.Text("go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil).")
 	case f.Verdict != verdict.Broken:
 		return ""

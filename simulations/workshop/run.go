@@ -5,10 +5,10 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
@@ -55,7 +55,7 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 	}
 	judged.Crash = cmp.Or(judged.Crash, crashSentence(judged.Last()))
 	judged.Advice = commonMistake(files, judged.Last())
-	if busy := unexpectedlyBusy(judged.Last()); busy || judged.Crash != "" {
+	if busy := judged.Last().Cause == cause.Busy; busy || judged.Crash != "" {
 		judged.Advice = e.missingUnlock(files, busy)
 	}
 	if (judged.Last().Invariant == judge.Told || e.skippedSteps(judged)) && !hasContext(files) {
@@ -82,8 +82,7 @@ func crashSentence(f userlock.Finding) string {
 	if f.Invariant != judge.Sound || f.Run == nil || len(f.Run.Trace) > 0 {
 		return ""
 	}
-	sentence := f.Run.Violation.Text
-	return strings.ToUpper(sentence[:1]) + sentence[1:] + "."
+	return f.Run.Sentence
 }
 
 // checklist returns what the exercise requires, in the order in which it is judged.
@@ -118,9 +117,4 @@ func (e Exercise) skippedSteps(j userlock.Judged) bool {
 func isRule(name string) bool {
 	_, err := simulations.FindScenario(name, simulations.Scenarios())
 	return err != nil
-}
-
-// unexpectedlyBusy reports whether the lock returned ErrBusy although no other call was running.
-func unexpectedlyBusy(f userlock.Finding) bool {
-	return strings.Contains(f.Story, "got the error \"lock: another call on this *Lock is running")
 }

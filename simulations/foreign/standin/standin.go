@@ -30,7 +30,7 @@ func Dial[F any](newClient F) F {
 		if to := address(args[0]); to != "" {
 			reason = i18n.Sprintf("the lock opens its own connection to %s (%s)", to, caller())
 		}
-		parent.End(parent.Ending{Kind: parent.OwnConnection, Reason: reason})
+		parent.End(parent.Ending{Kind: parent.OwnConnection, Reason: reason, Brief: address(args[0]), At: caller()})
 		return nil
 	}).Interface().(F)
 }

@@ -23,7 +23,8 @@ type Report struct {
 type Ending struct {
 	Kind   Kind
 	Reason string // in the language of the parent
-	Brief  string // Reason without the output of a program; for Exit, the function
+	Brief  string // Reason without the output of a program; for Exit, the function; for OwnConnection, the address
+	At     string // for OwnConnection, the line of the lock
 	Stacks string // of the goroutines that may explain it, as the Go runtime prints them
 }
 
