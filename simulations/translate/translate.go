@@ -1,5 +1,4 @@
-// Package translate shows English texts in Chinese. Each package adds the texts that it prints, in a file
-// chinese.go. JSON stays English.
+// Package translate sets the language of the output. JSON stays English.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package translate
@@ -8,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,6 +17,8 @@ import (
 
 // Table has the Chinese text of an English one. A key may contain the verbs %s and %d, as in a format: %s stands for
 // any text in one column, %d for a number. The value has $1, $2 … for their texts, which are translated as well.
+//
+// Deprecated: The lab makes each text in the language of the output, and does not translate finished text.
 type Table map[string]string
 
 type format struct {
@@ -82,6 +82,8 @@ func pattern(format string) *regexp.Regexp {
 }
 
 // Add adds the texts of a package. Only its initialization may call this.
+//
+// Deprecated: The lab makes each text in the language of the output, and does not translate finished text.
 func Add(table Table) struct{} {
 	maps.Copy(added, table)
 	return struct{}{}
@@ -98,14 +100,18 @@ func Chinese() bool { return i18n.Chinese() }
 func Language() string { return i18n.Language() }
 
 // Text returns a text in the language of the output. Without a translation, it stays English.
+//
+// Deprecated: The lab makes each text in the language of the output, and does not translate finished text.
 func Text(english string) string {
-	if !Chinese() || os.Getenv("I18N_STRICT") != "" {
+	if !Chinese() {
 		return english
 	}
 	return InChinese(english)
 }
 
 // InChinese returns the Chinese text. Without a translation, it stays English.
+//
+// Deprecated: The lab makes each text in the language of the output, and does not translate finished text.
 func InChinese(english string) string {
 	if text := cmp.Or(added[english], i18n.Catalogue()[english]); text != "" && !verb.MatchString(english) {
 		return text
@@ -132,8 +138,10 @@ func expand(chinese, english string, at []int) string {
 }
 
 // Lines translates each line, without the spaces and the mark of a list that it begins with.
+//
+// Deprecated: The lab makes each text in the language of the output, and does not translate finished text.
 func Lines(text string) string {
-	if !Chinese() || os.Getenv("I18N_STRICT") != "" {
+	if !Chinese() {
 		return text
 	}
 	var translated strings.Builder

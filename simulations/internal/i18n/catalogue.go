@@ -1,29 +1,25 @@
 package i18n
 
 import (
-	"embed"
+	_ "embed"
 	"fmt"
 	"strconv"
 	"strings"
 	"sync"
 )
 
-//go:embed *.po
-var files embed.FS
+//go:embed zh-CN.po
+var catalogueFile string
 
 // Catalogue returns the Chinese translation of each message. Callers must not change it.
 var Catalogue = sync.OnceValue(func() map[string]string {
+	entries, err := parse(catalogueFile)
+	if err != nil {
+		panic("zh-CN.po: " + err.Error())
+	}
 	translations := map[string]string{}
-	list, _ := files.ReadDir(".")
-	for _, file := range list {
-		text, _ := files.ReadFile(file.Name())
-		entries, err := parse(string(text))
-		if err != nil {
-			panic(fmt.Sprintf("%s: %v", file.Name(), err))
-		}
-		for _, e := range entries {
-			translations[e.message] = e.translation
-		}
+	for _, e := range entries {
+		translations[e.message] = e.translation
 	}
 	return translations
 })

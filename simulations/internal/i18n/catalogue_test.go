@@ -11,27 +11,33 @@ import (
 func TestEveryMessageHasATranslation(t *testing.T) {
 	for message, position := range messagesInSource(t) {
 		if Catalogue()[message] == "" {
-			t.Errorf("%s: add to the catalogue:\nmsgid %q\nmsgstr \"\"", position, message)
+			t.Errorf("%s: add to zh-CN.po:\n%s\nmsgstr \"\"", position, header(message))
 		}
 	}
 }
 
 func TestEveryTranslationHasAMessage(t *testing.T) {
 	messages := messagesInSource(t)
-	list, _ := files.ReadDir(".")
-	for _, file := range list {
-		text, _ := files.ReadFile(file.Name())
-		entries, err := parse(string(text))
-		require.NoError(t, err)
-		for _, e := range entries {
-			if messages[e.message] == "" && !strings.HasSuffix(file.Name(), ".todo.po") {
-				t.Errorf("%s: no code has the message %q", file.Name(), e.message)
-			}
-			if Catalogue()[e.message] != e.translation {
-				t.Errorf("%s: another file translates %q differently", file.Name(), e.message)
-			}
+	entries, err := parse(catalogueFile)
+	require.NoError(t, err)
+	seen := map[string]bool{}
+	for _, e := range entries {
+		if messages[e.message] == "" {
+			t.Errorf("remove from zh-CN.po, because no code has this message:\n%s", header(e.message))
 		}
+		if seen[e.message] {
+			t.Errorf("zh-CN.po has this twice:\n%s", header(e.message))
+		}
+		seen[e.message] = true
 	}
+}
+
+// header returns the lines of the catalogue that name a message.
+func header(key string) string {
+	if context, message, found := strings.Cut(key, inContext("", "")); found {
+		return fmt.Sprintf("msgctxt %q\nmsgid %q", context, message)
+	}
+	return fmt.Sprintf("msgid %q", key)
 }
 
 // argument accepts every verb, and records the last one.
