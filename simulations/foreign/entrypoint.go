@@ -5,6 +5,7 @@ import (
 	"go/types"
 	"slices"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 )
 
@@ -93,7 +94,7 @@ func checkSubject(f *types.Func, subject types.Type) error {
 func (p *packages) checkConstructor(constructor *types.Func, clients []types.Type, locker types.Type) error {
 	name, f := constructor.Name(), constructor.Signature()
 	for parameter := range f.Params().Variables() {
-		if err := refuseClient(packageOf(parameter.Type())); err != nil {
+		if err := refuseClient(cause.Lock, packageOf(parameter.Type())); err != nil {
 			return err
 		}
 	}

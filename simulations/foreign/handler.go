@@ -4,10 +4,20 @@ import (
 	"fmt"
 	"go/types"
 	"strings"
+
+	"redislocklab/simulations/internal/cause"
 )
 
 // handlerFunction as Lock.Constructor says that the package is a handler of the ticket shop, and not a lock.
 const handlerFunction = "Buy"
+
+// culprit returns what a Refusal calls the code.
+func (l Lock) culprit() cause.Culprit {
+	if l.Constructor == handlerFunction {
+		return cause.Handler
+	}
+	return cause.Lock
+}
 
 // handlerSource returns a test that passes the handler, as each process has it, to the judge. The judge checks its type,
 // which depends on the exercise.

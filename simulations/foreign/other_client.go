@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 )
 
@@ -50,9 +51,9 @@ func isPartOfClient(importPath string) bool {
 }
 
 // refuseClient returns a *Refusal if the path is that of a Redis client that the simulation cannot replace.
-func refuseClient(path string) error {
+func refuseClient(culprit cause.Culprit, path string) error {
 	if name := otherClient(path); name != "" {
-		return refuseWithout(ProgramAdapter, OtherClient, i18n.Sprintf("the lock uses %s instead of go-redis v9", name))
+		return refuseWithout(ProgramAdapter, OtherClient, i18n.Sprintf("%s uses %s instead of go-redis v9", culprit.Name(), name))
 	}
 	return nil
 }
@@ -79,7 +80,7 @@ func (env *buildEnv) checkClient() error {
 		return nil
 	}
 	for _, path := range imports {
-		if err := refuseClient(path); err != nil {
+		if err := refuseClient(env.culprit(), path); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
@@ -24,9 +25,6 @@ type exerciseKind struct {
 	line    func(workshop.Exercise, userlock.Finding) string      // of a check, in the list
 	run     func(userlock.Finding) string                         // that decides
 	remarks func(*Lab, workshop.Exercise, userlock.Judged) string // on what was not tried, and on the cost
-
-	crash  func(userlock.Judged) (sentence, fatal string) // how the code has ended the process
-	reason func(userlock.Judged) string                   // why it is not judged
 }
 
 var lockExercise = exerciseKind{
@@ -39,8 +37,6 @@ var lockExercise = exerciseKind{
 	line:      checkLine,
 	run:       violation,
 	remarks:   (*Lab).lockRemarks,
-	crash:     lockCrash,
-	reason:    func(j userlock.Judged) string { return j.Reason },
 }
 
 var handlerExercise = exerciseKind{
@@ -53,8 +49,6 @@ var handlerExercise = exerciseKind{
 	line:      situationLine,
 	run:       sales,
 	remarks:   (*Lab).handlerRemarks,
-	crash:     handlerCrash,
-	reason:    handlerReason,
 }
 
 func kindOf(e workshop.Exercise) exerciseKind {
@@ -87,11 +81,6 @@ func checkLine(e workshop.Exercise, f userlock.Finding) string {
 
 // checkName returns the step of a finding in the language of the output.
 func checkName(e workshop.Exercise, f userlock.Finding) string {
-	for i := range e.Steps {
-		if f.Step == workshop.RulesOfStep(i+1) {
-			return i18n.Sprintf("the rules of step %d", i+1)
-		}
-	}
 	if f.Race != "" || e.IsHandler() { // the reader types these names
 		return f.Step
 	}
@@ -162,7 +151,8 @@ func (l *Lab) lockRemarks(e workshop.Exercise, j userlock.Judged) (text string) 
 
 // situationLine names a situation, with its verdict.
 func situationLine(e workshop.Exercise, f userlock.Finding) string {
-	situation, err := e.Shop().FindSituation(f.Step)
+	shop, _ := shopcheck.ExerciseIn(e.Folder)
+	situation, err := shop.FindSituation(f.Step)
 	if err != nil { // the handler was refused before the first one
 		return ""
 	}
@@ -187,10 +177,10 @@ func sales(f userlock.Finding) string {
 
 // handlerRemarks says what the situations of an exercise leave out.
 func (*Lab) handlerRemarks(e workshop.Exercise, _ userlock.Judged) string {
-	if e.Shop().Guarded {
+	if shop, _ := shopcheck.ExerciseIn(e.Folder); shop.Guarded {
 		return i18n.Text("Not tried: a failover of Redis, and errors of the database.") + "\n\n"
 	}
-	all := workshop.All()
-	first := slices.IndexFunc(all, func(e workshop.Exercise) bool { return e.IsHandler() && e.Shop().Guarded })
+	all := shopcheck.Exercises()
+	first := slices.IndexFunc(all, func(e shopcheck.Exercise) bool { return e.Guarded })
 	return i18n.Sprintf("Not tried: a pause beyond the lease. Exercise %d adds it.", all[first].Number) + "\n\n"
 }

@@ -57,11 +57,11 @@ func stepList(e workshop.Exercise, j userlock.Judged) (text string) {
 func outcome(kind exerciseKind, j userlock.Judged) string {
 	switch {
 	case j.Reason != "":
-		return noResult(kind.reason(j))
+		return noResult(j.Reason)
 	case j.Crash == "":
 		return kind.run(j.Last())
 	}
-	sentence, fatal := kind.crash(j)
+	sentence, fatal := j.CrashParts()
 	text := "\n" + sentence + "\n"
 	if rule := j.Last().Rule; rule != "" {
 		text += "\n" + i18n.Sprintf("The rule that was checked: %s", rule) + "\n"

@@ -4,16 +4,10 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"redislocklab/simulations/internal/cause"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/workshop"
 )
 
 func TestShopExerciseFromStarterToAnswer(t *testing.T) {
@@ -50,30 +44,4 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	require.Contains(t, text, "Next:    make exercise11\n")
 	require.Contains(t, lab.run(nil, "compare", "10"), handlerExercise.asGood)
 	require.Contains(t, lab.run(nil, "reset", "10"), "kept: simulations/shop/exercise10/handler.go.yours1\n")
-}
-
-func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
-	t.Cleanup(func() { i18n.Use("") })
-	e, err := workshop.Find("9")
-	require.NoError(t, err)
-	const at, aboutLock = "handler.go:4, in Buy", "a sentence of package userlock"
-	var all []userlock.Judged
-	for _, c := range []cause.Cause{
-		cause.Fatal, cause.Exit, cause.SilentExit, cause.Deadlock, cause.BlockedGoroutine, cause.OpenSubscription, cause.OutOfMemory, cause.Stuck,
-	} {
-		all = append(all, userlock.Judged{Cause: c, CrashAt: at, Crash: aboutLock})
-	}
-	for _, c := range []cause.Cause{cause.OwnConnection, cause.EndedElsewhere, cause.Irreproducible, cause.RegistersTwice} {
-		all = append(all, userlock.Judged{Cause: c, CrashAt: at, Reason: aboutLock})
-	}
-	withoutLine := []cause.Cause{cause.SilentExit, cause.OpenSubscription, cause.EndedElsewhere, cause.Irreproducible, cause.RegistersTwice}
-	for language, subject := range map[string]string{"en": " handler", "zh": "你的代码"} {
-		i18n.Use(language)
-		for _, judged := range all {
-			text := outcome(kindOf(e), judged)
-			require.Contains(t, text, subject, judged.Cause)
-			require.NotContains(t, text, aboutLock)
-			require.Equal(t, !slices.Contains(withoutLine, judged.Cause), strings.Contains(text, at), text)
-		}
-	}
 }

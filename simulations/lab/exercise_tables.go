@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/workshop"
 )
 
@@ -37,11 +38,8 @@ func optionalLockTable([]string) (string, error) {
 func situationTable([]string) (string, error) {
 	var names []string
 	triedBy := map[string][]string{}
-	for _, e := range workshop.All() {
-		if !e.IsHandler() {
-			continue
-		}
-		for _, s := range e.Shop().Situations() {
+	for _, e := range shopcheck.Exercises() {
+		for _, s := range e.Situations() {
 			if triedBy[s.Name] == nil {
 				names = append(names, s.Name)
 			}

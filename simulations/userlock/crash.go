@@ -15,37 +15,60 @@ import (
 
 // exit explains why a child process has ended before it has finished: by a crash of the lock, or for a reason.
 type exit struct {
-	cause  cause.Cause
-	at     string // the line of the lock
-	detail string // see Judged.CrashDetail
-	reason string // why the lock cannot be judged; "": it is a crash
+	cause   cause.Cause
+	culprit cause.Culprit
+	at      string // the line of the lock
+	detail  string // the fatal line of the Go runtime, the function that exits, or the state of a blocked goroutine
+	reason  string // why the lock cannot be judged; "": it is a crash
 }
 
 // crash says how the lock has ended the process, and where; "" if it has not.
 func (e exit) crash() string {
-	switch e.cause {
-	case cause.Fatal:
-		return i18n.Sprintf("The lock ends the process at %s:\n%s", e.at, e.detail)
-	case cause.Exit:
-		return i18n.Sprintf("The lock ends the process at %s:\n%s", e.at, "fatal error: the lock calls "+e.detail)
-	case cause.SilentExit:
-		return i18n.Text("The process ended during this step. Does the lock call os.Exit or log.Fatal?")
-	case cause.Deadlock:
-		return i18n.Sprintf("The lock is blocked at %s: it waits for a mutex that another call holds.", e.at)
-	case cause.BlockedGoroutine:
-		return i18n.Sprintf("A goroutine of the lock never ends. It is blocked at %s (%s).", e.at, e.detail)
-	case cause.OpenSubscription:
-		return i18n.Text("A subscription is never closed. Does every return path of the lock close it?")
-	case cause.OutOfMemory:
-		return i18n.Sprintf("The lock uses more and more memory at %s.", e.at)
-	case cause.Stuck:
-		return i18n.Sprintf("The lock does not return from %s. Is there a loop without an end, or without a pause?", e.at)
+	sentence, fatal := e.crashParts()
+	if fatal == "" {
+		return sentence
 	}
-	return ""
+	return sentence + "\n" + fatal
 }
 
-func notInLock(line string) exit {
-	return exit{cause: cause.EndedElsewhere, detail: line, reason: i18n.Sprintf("the process ended, but not in the lock: %s", line)}
+// crashParts returns the sentence of crash, and the fatal line if there is one.
+func (e exit) crashParts() (sentence, fatal string) {
+	noun := e.culprit.Noun()
+	switch e.cause {
+	case cause.Fatal:
+		return i18n.Sprintf("The %s ends the process at %s:", noun, e.at), e.detail
+	case cause.Exit:
+		fatal = "fatal error: the lock calls " // in English, like the lines of the runtime
+		if e.culprit == cause.Handler {
+			fatal = "fatal error: the handler calls "
+		}
+		return i18n.Sprintf("The %s ends the process at %s:", noun, e.at), fatal + e.detail
+	case cause.SilentExit:
+		return i18n.Sprintf("The process ended during this step. Does the %s call os.Exit or log.Fatal?", noun), ""
+	case cause.Deadlock:
+		return i18n.Sprintf("The %s is blocked at %s: it waits for a mutex that another call holds.", noun, e.at), ""
+	case cause.BlockedGoroutine:
+		return i18n.Sprintf("A goroutine of the %s never ends. It is blocked at %s (%s).", noun, e.at, e.detail), ""
+	case cause.OpenSubscription:
+		return i18n.Sprintf("A subscription is never closed. Does every return path of the %s close it?", noun), ""
+	case cause.OutOfMemory:
+		return i18n.Sprintf("The %s uses more and more memory at %s.", noun, e.at), ""
+	case cause.Stuck:
+		return i18n.Sprintf("The %s does not return from %s. Is there a loop without an end, or without a pause?", noun, e.at), ""
+	}
+	return "", ""
+}
+
+// culprit returns what the sentences about the process call the code in it.
+func (p *executable) culprit() cause.Culprit {
+	if p.lock.Constructor == "Buy" {
+		return cause.Handler
+	}
+	return cause.Lock
+}
+
+func (p *executable) notInLock(line string) exit {
+	return exit{cause: cause.EndedElsewhere, reason: i18n.Sprintf("the process ended, but not in the %s: %s", p.culprit().Noun(), line)}
 }
 
 // explainExit explains the end of a child process: by what it has reported, or else by what the Go runtime and package
@@ -60,7 +83,7 @@ func (p *executable) explainExit(ending parent.Ending, output string) (printed s
 		return runnerLine.ReplaceAllString(output[:fatal[0]], ""), p.explainFatal(parent.Ending{Reason: line, Stacks: output[fatal[1]:]})
 	}
 	if failed := failLine.FindStringIndex(output); failed != nil {
-		return output[:failed[0]], exit{cause: cause.Irreproducible, reason: i18n.Text("a repeated run of the lock had a different result")}
+		return output[:failed[0]], exit{cause: cause.Irreproducible, reason: i18n.Sprintf("a repeated run of %s had a different result", p.culprit().Name())}
 	}
 	return output, exit{cause: cause.SilentExit}
 }
@@ -73,7 +96,7 @@ func (p *executable) explainEnding(ending parent.Ending) exit {
 	case ending.Kind == parent.Exit || ending.Kind == parent.Stuck || ending.Kind == parent.OutOfMemory:
 		return p.explainFatal(ending)
 	case ending.Kind == parent.OwnConnection:
-		return exit{cause: cause.OwnConnection, at: p.lock.RealPaths(ending.At), detail: ending.Brief, reason: reason}
+		return exit{cause: cause.OwnConnection, reason: p.culprit().OpensConnection(ending.Brief, p.lock.RealPaths(ending.At))}
 	case ending.Stacks != "" && p.adapter != "":
 		return p.explainPanic(ending.Stacks)
 	}
@@ -87,7 +110,7 @@ func (p *executable) explainFatal(ending parent.Ending) exit {
 	case !found && subscription.MatchString(ending.Stacks):
 		return exit{cause: cause.OpenSubscription}
 	case !found:
-		return notInLock(ending.Reason)
+		return p.notInLock(ending.Reason)
 	case strings.HasPrefix(at.state, "sync."):
 		return exit{cause: cause.Deadlock, at: at.inner}
 	case ending.Kind == parent.OutOfMemory:

@@ -89,7 +89,7 @@ func (p *executable) explainPanic(dump string) exit {
 	line, _, _ := strings.Cut(dump, "\n")
 	goroutines := stacktrace.Parse(dump)
 	if len(goroutines) == 0 {
-		return notInLock(line)
+		return p.notInLock(line)
 	}
 	g := goroutines[0]
 	calls := func(method string) bool {
@@ -110,5 +110,5 @@ func (p *executable) explainPanic(dump string) exit {
 	case len(frames) > 0:
 		return exit{cause: cause.ProgramRefused, reason: i18n.Sprintf("the adapter fails at %s: %s", p.describe(frames[0]), line)}
 	}
-	return notInLock(line)
+	return p.notInLock(line)
 }

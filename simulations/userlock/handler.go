@@ -30,10 +30,7 @@ func JudgeHandler(t *testing.T, processes []func() any) {
 
 // handlerSteps returns a step for each situation of the request.
 func (s *session) handlerSteps(start func(process int) any) (steps []step, err error) {
-	var exercise shopcheck.Exercise // only the basic situations
-	if s.Checklist != nil && s.Checklist.Shop != nil {
-		exercise = *s.Checklist.Shop
-	}
+	exercise, _ := shopcheck.ExerciseIn(s.Folder)
 	handler, err := exercise.Handler(start)
 	if err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -34,10 +35,8 @@ type Judged struct {
 	Advice   string            // the likely mistake in an exercise
 	Printed  string            // by the lock; of an exercise, only in the last run
 
-	// The typed parts of Crash, or of Reason if there is no crash.
-	Cause       cause.Cause
-	CrashAt     string // the line of the lock: "lock.go:52, in TryLock"
-	CrashDetail string // the fatal line of the Go runtime, the function that exits, the state of a blocked goroutine, or the address of the lock's own client
+	Cause cause.Cause // of Crash, or of Reason if there is no crash
+	ended exit        // the source of Cause
 
 	// BoundToContext: the watchdog ends with the context that was passed to TryLock.
 	BoundToContext bool
@@ -65,11 +64,20 @@ func (j Judged) Last() (last Finding) {
 	return last
 }
 
+// CrashParts returns Crash as its sentence, and the fatal line after it if there is one.
+func (j Judged) CrashParts() (sentence, fatal string) {
+	sentence, fatal = j.ended.crashParts()
+	if fatal == "" {
+		return j.Crash, ""
+	}
+	return printable.Text(sentence, longestMessage), printable.Text(fatal, longestMessage)
+}
+
 // add adds the results of another child. It has examined the lock again, and continued with the steps.
 func (j *Judged) add(next Judged) {
 	next.Findings, next.Printed = append(j.Findings, next.Findings...), j.Printed+next.Printed
 	next.Reason, next.Crash = j.Reason, j.Crash
-	next.Cause, next.CrashAt, next.CrashDetail = j.Cause, j.CrashAt, j.CrashDetail
+	next.Cause, next.ended = j.Cause, j.ended
 	*j = next
 }
 
@@ -79,7 +87,7 @@ func (j *Judged) processEnded(e exit) (canContinue bool) {
 	last := j.Last()
 	if last.RuleName == "" {
 		if j.Crash == "" && (j.Reason == "" || e.reason == "") {
-			j.Cause, j.CrashAt, j.CrashDetail = e.cause, e.at, e.detail
+			j.Cause, j.ended = e.cause, e
 		}
 		j.Reason, j.Crash = cmp.Or(j.Reason, e.reason), cmp.Or(j.Crash, e.crash())
 		return e.reason == "" && last.Bounds != nil || last.OnServer // a program may exit when it loses its lock
@@ -101,10 +109,11 @@ type Finding struct {
 	Reason  string          // why it is not judged
 	Cause   cause.Cause     // of a run that the lock has ended, or of Reason; decisions read this, and never a sentence
 
-	// What the step tries. All are zero for a schedule that is replayed, and for a group of rules.
+	// What the step tries. All are zero for a schedule that is replayed, and for rules that are no RuleGroup.
 	Race       string           // its name
 	OnServer   bool             // the race runs in real time: on the server of REDIS_URL, or for a program on one that the judge has started
 	Bounds     *explorer.Bounds // of an exploration
+	Group      int              // the Number of a RuleGroup
 	RuleName   string           // of a single rule of the contract
 	Convention bool             // the rule is a convention of this project's locks, and not a general one
 
@@ -144,8 +153,11 @@ func (f Finding) with(r verdict.Report) Finding {
 
 // Title returns Step in the language of the output.
 func (f Finding) Title() string {
-	if f.RuleName != "" {
+	switch {
+	case f.RuleName != "":
 		return i18n.Sprintf("rule: %s", f.RuleName)
+	case f.Group > 0:
+		return i18n.Sprintf("the rules of step %d", f.Group)
 	}
 	return i18n.Lookup(f.Step)
 }

@@ -131,10 +131,11 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 		o.exit.cause, o.exit.reason = cause.Killed, i18n.Sprintf("the system ended the judge's process (%s); is there enough memory?", state)
 	case secondRegistration.MatchString(output):
 		o.Printed = ""
-		o.exit.cause, o.exit.reason = cause.RegistersTwice, i18n.Text("the lock registers a name in a package that all simulated processes share")
+		o.exit.cause, o.exit.reason = cause.RegistersTwice, i18n.Sprintf("%s registers a name in a package that all simulated processes share", p.culprit().Name())
 	default:
 		o.Printed, o.exit = p.explainExit(report.Ending, output)
 	}
+	o.exit.culprit = p.culprit()
 	o.Printed = ofLastRun(o.Printed)
 	p.addNextSteps(&o)
 	p.lacks = cmp.Or(report.Lacks, p.lacks)

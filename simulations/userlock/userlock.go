@@ -22,7 +22,6 @@ import (
 	"redislocklab/simulations/foreign/standin"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
-	"redislocklab/simulations/internal/shopcheck"
 )
 
 // Lock says which lock to judge, and how.
@@ -67,14 +66,13 @@ type Checklist struct {
 	Explorations []explorer.Bounds // every interleaving within these bounds
 	LastRaces    []string
 	LastRules    []string // rules of the contract that are checked at the end instead of at the beginning
-
-	Shop *shopcheck.Exercise // for a handler of the ticket shop, instead of all the above
 }
 
 // RuleGroup has rules of the contract that are reported as one step.
 type RuleGroup struct {
-	Name  string
-	Rules []string
+	Name   string
+	Rules  []string
+	Number int // of the step of an exercise that has these rules, from 1; 0: none
 }
 
 // BuildStep is the step that Run reports while it compiles the lock.

@@ -38,8 +38,6 @@ type Exercise struct {
 	Heading  string // of the part of the course that begins with this exercise
 	Mistake  string // of the starter, for the table of that part
 	Optional bool   // make progress suggests the others first
-
-	shop *shopcheck.Exercise // what a handler must survive; nil: the exercise is a lock
 }
 
 // Step is a part of an exercise that can be solved before the next one is begun.
@@ -51,12 +49,10 @@ type Step struct {
 
 // All returns the exercises of both kinds, in their order.
 func All() []Exercise {
-	all := entries()
+	all := append(lockEntries(), handlerEntries()...)
+	slices.SortStableFunc(all, func(a, b Exercise) int { return a.Number - b.Number })
 	for i := range all {
 		e := &all[i]
-		if e.IsHandler() {
-			e.Race = e.shop.FailsIn
-		}
 		switch {
 		case e.Next != "":
 		case i+1 < len(all) && all[i+1].Heading == "":
@@ -86,10 +82,10 @@ func Find(number string) (Exercise, error) {
 }
 
 // IsHandler reports whether the reader corrects a handler of the ticket shop, and not a lock.
-func (e Exercise) IsHandler() bool { return e.shop != nil }
-
-// Shop returns what a handler must survive, or nil for a lock. It is for the lab's own packages.
-func (e Exercise) Shop() *shopcheck.Exercise { return e.shop }
+func (e Exercise) IsHandler() bool {
+	_, found := shopcheck.ExerciseIn(e.Folder)
+	return found
+}
 
 // File returns the name of the file that the reader edits.
 func (e Exercise) File() string {

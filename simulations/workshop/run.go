@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 )
@@ -24,8 +25,8 @@ type Request struct {
 
 // Check returns an error if the request names a race or a situation that the exercise does not have.
 func (e Exercise) Check(request Request) (err error) {
-	if e.IsHandler() {
-		_, _, err = e.shop.Select(request.Race, request.Schedule)
+	if shop, found := shopcheck.ExerciseIn(e.Folder); found {
+		_, _, err = shop.Select(request.Race, request.Schedule)
 	} else if request.Race != "" {
 		_, err = simulations.FindScenario(request.Race, simulations.Scenarios())
 	}
@@ -71,7 +72,7 @@ func (e Exercise) Lock(request Request) userlock.Lock {
 		Race: request.Race, Schedule: request.Schedule, Checklist: e.checklist(), Patience: request.Patience,
 	}
 	if e.IsHandler() {
-		lock.Constructor, lock.Checklist = "Buy", &userlock.Checklist{Shop: e.shop}
+		lock.Constructor = "Buy"
 	}
 	return lock
 }
@@ -92,7 +93,7 @@ func (e Exercise) checklist() *userlock.Checklist {
 		list.Races, list.LastRaces = []string{e.Race}, slices.Clone(e.Earlier)
 	}
 	for i, step := range e.Steps {
-		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: RulesOfStep(i + 1), Rules: step.rules})
+		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: rulesOfStep(i + 1), Number: i + 1, Rules: step.rules})
 	}
 	for _, name := range e.After {
 		if isRule(name) {
@@ -104,13 +105,13 @@ func (e Exercise) checklist() *userlock.Checklist {
 	return &list
 }
 
-// RulesOfStep returns the name of the check that has the rules of a step. The first step is 1.
-func RulesOfStep(n int) string { return fmt.Sprint("the rules of step ", n) }
+// rulesOfStep returns the name of the check that has the rules of a step. The first step is 1.
+func rulesOfStep(n int) string { return fmt.Sprint("the rules of step ", n) }
 
 // skippedSteps reports whether the judge has gone past the race of the exercise without checking the rules of its steps.
 func (e Exercise) skippedSteps(j userlock.Judged) bool {
 	race := slices.IndexFunc(j.Findings, func(f userlock.Finding) bool { return f.Race == e.Race })
-	return e.Steps != nil && race >= 0 && race+1 < len(j.Findings) && j.Findings[race+1].Step != RulesOfStep(1)
+	return e.Steps != nil && race >= 0 && race+1 < len(j.Findings) && j.Findings[race+1].Group != 1
 }
 
 // isRule reports whether a name is a rule of the contract, and not a race.

@@ -83,7 +83,7 @@ func TestNearMisses(t *testing.T) {
 			})
 		}},
 	} {
-		e := All()[c.exercise-1].shop
+		e, _ := shopcheck.ExerciseIn(All()[c.exercise-1].Folder)
 		handler := shopcheck.Handler{New: func(int) shopcheck.Buy { return c.buy }}
 		s, err := e.FindSituation(c.situation)
 		require.NoError(t, err)

@@ -1,7 +1,6 @@
 package workshop
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
 )
 
 // handlerAnswer is a reader's possible answer to an exercise of the shop.
@@ -25,7 +25,7 @@ type handlerAnswer struct {
 // files returns a package with the body, and with the imports and variables that it uses.
 func (a handlerAnswer) files(t *testing.T) userlock.Files {
 	guarded := ""
-	if a.find(t).shop.Guarded {
+	if shop, _ := shopcheck.ExerciseIn(a.find(t).Folder); shop.Guarded {
 		guarded = "Guarded"
 	}
 	code := fmt.Sprintf(`const ttl = 10 * time.Second
@@ -94,26 +94,42 @@ func TestShopAnswers(t *testing.T) {
 
 func TestShopTasksStateWhatIsChecked(t *testing.T) {
 	for _, e := range All() {
-		if !e.IsHandler() {
+		shop, found := shopcheck.ExerciseIn(e.Folder)
+		if !found {
 			continue
 		}
 		text, err := e.Task(root)
 		require.NoError(t, err)
 		for words, checked := range map[string]bool{
 			"Never oversell": true, "Release each lock": true, "Serve a buyer": true, "After a crash": true,
-			"at most one ticket": e.shop.OnePerBuyer, "any time": e.shop.Guarded, "3 seconds": !e.shop.Guarded,
+			"at most one ticket": shop.OnePerBuyer, "any time": shop.Guarded, "3 seconds": !shop.Guarded,
 		} {
 			require.Equal(t, checked, strings.Contains(text, words), "exercise %d: %s", e.Number, words)
 		}
 	}
 }
 
-func TestSituationsReachTheChildProcess(t *testing.T) {
+// Programs build an Exercise or a userlock.Lock from its exported fields.
+func TestFolderAloneMakesAHandler(t *testing.T) {
 	for _, e := range All() {
-		text, err := json.Marshal(e.Lock(Request{}).Checklist)
-		require.NoError(t, err)
-		var received userlock.Checklist
-		require.NoError(t, json.Unmarshal(text, &received))
-		require.Equal(t, e.shop, received.Shop)
+		bare := Exercise{Folder: e.Folder}
+		isHandler := strings.HasPrefix(e.Folder, "simulations/shop/")
+		require.Equal(t, isHandler, bare.Lock(Request{}).Constructor == "Buy", e.Folder)
+		require.Equal(t, isHandler, bare.File() == shopcheck.HandlerFile, e.Folder)
+		require.NoError(t, bare.Check(Request{Race: e.Race}), e.Folder)
 	}
+}
+
+func TestFolderAloneSelectsTheSituations(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	e, err := Find("14") // its database and its situations are not the basic ones
+	require.NoError(t, err)
+	starter, err := e.Starter(root)
+	require.NoError(t, err)
+	judged, err := userlock.Lock{Folder: e.Folder, Constructor: "Buy", Files: starter}.Run(t.Context(), root, nil)
+	require.NoError(t, err)
+	require.Equal(t, e.Race, judged.Last().Step, judged.Last().Reason)
+	require.Equal(t, verdict.Broken, judged.Last().Verdict)
 }

@@ -13,7 +13,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/parent"
 )
 
@@ -26,11 +26,8 @@ const Refused = "judge: the lock cannot be judged: "
 // and reports the line of the lock and the address.
 func Dial[F any](newClient F) F {
 	return reflect.MakeFunc(reflect.TypeOf(newClient), func(args []reflect.Value) []reflect.Value {
-		reason := i18n.Sprintf("the lock opens its own connection (%s)", caller())
-		if to := address(args[0]); to != "" {
-			reason = i18n.Sprintf("the lock opens its own connection to %s (%s)", to, caller())
-		}
-		parent.End(parent.Ending{Kind: parent.OwnConnection, Reason: reason, Brief: address(args[0]), At: caller()})
+		to, at := address(args[0]), caller()
+		parent.End(parent.Ending{Kind: parent.OwnConnection, Reason: cause.Lock.OpensConnection(to, at), Brief: to, At: at})
 		return nil
 	}).Interface().(F)
 }

@@ -17,9 +17,11 @@ import (
 // HandlerFile is the file of an exercise that the reader edits.
 const HandlerFile = "handler.go"
 
-// Exercise says what the handler of an exercise must survive. It is part of the exercise's entry in package workshop,
-// and reaches the child process as JSON.
+// Exercise is a handler with one mistake, and what it must survive. Package workshop manages its files.
 type Exercise struct {
+	Number                  int
+	Title, Mistake, Heading string // see workshop.Exercise
+
 	FailsIn     string      // the first situation in which the starter fails
 	OnePerBuyer bool        // a buyer can click twice
 	Guarded     bool        // the database has conditional writes and a unique key, and a lease can end during a sale

@@ -18,7 +18,7 @@ import (
 )
 
 func TestStartersOnRealServers(t *testing.T) {
-	forEachExercise(t, ".starter", func(pg *pgtest.Server, e *shopcheck.Exercise, h shopcheck.Handler) {
+	forEachExercise(t, ".starter", func(pg *pgtest.Server, e shopcheck.Exercise, h shopcheck.Handler) {
 		s, err := e.FindSituation(e.FailsIn)
 		require.NoError(t, err)
 		require.True(t, replayCounterexample(t, pg, h, s), h.Name)
@@ -26,7 +26,7 @@ func TestStartersOnRealServers(t *testing.T) {
 }
 
 func TestAnswersWithFiftyBuyers(t *testing.T) {
-	forEachExercise(t, ".answer", func(pg *pgtest.Server, _ *shopcheck.Exercise, h shopcheck.Handler) {
+	forEachExercise(t, ".answer", func(pg *pgtest.Server, _ shopcheck.Exercise, h shopcheck.Handler) {
 		t.Run(h.Name, func(t *testing.T) { sellToFifty(t, pg, h) })
 	})
 }
@@ -35,20 +35,17 @@ func TestAnswersWithFiftyBuyers(t *testing.T) {
 var buyOf map[int]any
 
 // forEachExercise calls test with the version of each handler that has this suffix.
-func forEachExercise(t *testing.T, suffix string, test func(*pgtest.Server, *shopcheck.Exercise, shopcheck.Handler)) {
+func forEachExercise(t *testing.T, suffix string, test func(*pgtest.Server, shopcheck.Exercise, shopcheck.Handler)) {
 	if buyOf == nil {
 		rebuild(t, suffix)
 		return
 	}
 	pg := pgtest.Start(t)
-	for _, e := range workshop.All() {
-		if !e.IsHandler() {
-			continue
-		}
-		h, err := e.Shop().Handler(func(int) any { return buyOf[e.Number] })
+	for _, e := range shopcheck.Exercises() {
+		h, err := e.Handler(func(int) any { return buyOf[e.Number] })
 		require.NoError(t, err)
 		h.Name = fmt.Sprint("exercise", e.Number)
-		test(pg, e.Shop(), h)
+		test(pg, e, h)
 	}
 }
 
