@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"sync"
+	"time"
 
 	"redislocklab/simulations/internal/i18n"
 )
@@ -89,8 +90,10 @@ func Send(change func(*Report)) error {
 func End(ending Ending) {
 	mu.Lock() // for ever: the first ending counts
 	report.Ending = ending
-	if file == "" || write() != nil {
+	if file == "" {
 		fmt.Fprintf(os.Stderr, "\n%s\n\n%s", ending.Reason, ending.Stacks)
+	} else if err := write(); err != nil { // a silent exit would be blamed on the lock
+		fmt.Fprintf(os.Stderr, "\nfatal error: %v\n", err)
 	}
 	os.Exit(1)
 }
@@ -107,5 +110,12 @@ func write() error {
 	if err := os.WriteFile(file+".new", text, 0o600); err != nil {
 		return err
 	}
-	return os.Rename(file+".new", file)
+	for range 100 { // Windows refuses while the parent reads the file
+		err = os.Rename(file+".new", file)
+		if err == nil {
+			break
+		}
+		time.Sleep(10 * time.Millisecond)
+	}
+	return err
 }
