@@ -26,7 +26,9 @@ func (o observer) Record(p *sim.Process, e trace.Event) {
 		h.Stopped, a.pausedUntil = false, o.now()
 		o.judge.Resumed(h)
 	}
-	o.excuse(a, faults.EventOf(e.Kind).Excuses)
+	if e.Kind != trace.ReplyLost || !p.Disconnected() { // a client notices a broken connection at once
+		o.excuse(a, faults.EventOf(e.Kind).Excuses)
+	}
 	o.judge.Record(h, e)
 }
 
@@ -35,7 +37,7 @@ func (o observer) excuse(a *Actor, excuses faults.Excuses) {
 	if excuses.Has(faults.KeyLeft) {
 		a.holder.LostOne = true
 	}
-	if excuses.Has(faults.EarlyLoss) && !a.process.Disconnected() { // a client notices a broken connection at once
+	if excuses.Has(faults.EarlyLoss) {
 		a.holder.Delayed = true
 	}
 	if excuses.Has(faults.LateReturn) {
