@@ -1,5 +1,7 @@
 // Package translate sets the language of the output. JSON stays English.
 //
+// Its deprecated functions translate a finished text if it is one whole message of the lab, or of a table given to Add.
+//
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package translate
 
@@ -30,15 +32,25 @@ type format struct {
 // added has the tables of Add.
 var added = Table{}
 
-// index has the formats of the lab's catalogue and of Add.
-var index = sync.OnceValue(func() []format {
-	formats := Table{}
-	for english, chinese := range i18n.Catalogue() {
-		if letter.MatchString(verb.ReplaceAllString(english, "")) { // "%s: %s" would match too much
-			formats[english] = numbered(chinese)
+// known has the lab's catalogue, and the tables of Add.
+var known = sync.OnceValue(func() Table {
+	all := Table{}
+	for _, key := range slices.Sorted(maps.Keys(i18n.Catalogue())) {
+		english := i18n.Message(key)
+		if english == key || all[english] == "" { // a translation for one context is the second choice
+			all[english] = numbered(i18n.Catalogue()[key])
 		}
 	}
-	maps.Copy(formats, added)
+	maps.DeleteFunc(all, func(english, _ string) bool { // "%s: %s" would match too much
+		return verb.MatchString(english) && !letter.MatchString(verb.ReplaceAllString(english, ""))
+	})
+	maps.Copy(all, added)
+	return all
+})
+
+// index has the known texts that contain verbs.
+var index = sync.OnceValue(func() []format {
+	formats := maps.Clone(known())
 	maps.DeleteFunc(formats, func(english, _ string) bool { return !verb.MatchString(english) })
 
 	// The most specific formats come first: those that begin with the longest text.
@@ -55,7 +67,7 @@ var index = sync.OnceValue(func() []format {
 
 var (
 	verb        = regexp.MustCompile(`%[sdvqw]`)
-	indexedVerb = regexp.MustCompile(`%(?:\[(\d)\])?[sdvqw]`)
+	indexedVerb = regexp.MustCompile(`%(\.0)?(?:\[(\d)\])?[sdvqw]`)
 	letter      = regexp.MustCompile(`[A-Za-z]`)
 )
 
@@ -64,8 +76,12 @@ func numbered(format string) string {
 	n := 0
 	return indexedVerb.ReplaceAllStringFunc(format, func(verb string) string {
 		n++
-		if index := indexedVerb.FindStringSubmatch(verb)[1]; index != "" {
-			n = int(index[0] - '0')
+		parts := indexedVerb.FindStringSubmatch(verb)
+		if parts[2] != "" {
+			n = int(parts[2][0] - '0')
+		}
+		if parts[1] != "" { // the translation omits the argument
+			return ""
 		}
 		return fmt.Sprintf("$%d", n)
 	})
@@ -113,7 +129,8 @@ func Text(english string) string {
 //
 // Deprecated: The lab makes each text in the language of the output, and does not translate finished text.
 func InChinese(english string) string {
-	if text := cmp.Or(added[english], i18n.Catalogue()[english]); text != "" && !verb.MatchString(english) {
+	text := cmp.Or(added[english], known()[english])
+	if text != "" && !verb.MatchString(english) {
 		return text
 	}
 	for _, f := range index() {

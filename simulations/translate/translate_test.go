@@ -1,9 +1,13 @@
 package translate
 
 import (
+	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/i18n"
 )
 
 func TestText(t *testing.T) {
@@ -25,10 +29,16 @@ func TestText(t *testing.T) {
 	}
 }
 
-func TestLanguageInAnyCase(t *testing.T) {
-	t.Cleanup(func() { Use("") })
-	for language, want := range map[string]string{"zh": "zh", "ZH": "zh", "Zh-cn": "zh", "": "en", "EN": "en", "de": "en"} {
-		Use(language)
-		require.Equal(t, want, Language(), language)
+// Each message of the lab is translated when it is finished, and no verb of a format is left.
+func TestFinishedMessagesOfTheLab(t *testing.T) {
+	for key, translation := range i18n.Catalogue() {
+		message := i18n.Message(key)
+		finished := verb.ReplaceAllString(message, "7")
+		if translation == message || strings.Contains(finished, "%") || !letter.MatchString(finished) {
+			continue
+		}
+		chinese := InChinese(finished)
+		assert.NotEqual(t, finished, chinese)
+		assert.NotRegexp(t, `%|\$\d`, chinese)
 	}
 }

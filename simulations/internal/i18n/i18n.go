@@ -88,6 +88,11 @@ func Lookup(marked string) string {
 			return translation
 		}
 	}
+	return Message(marked)
+}
+
+// Message returns the English text of a message of Mark or MarkIn.
+func Message(marked string) string {
 	if _, message, found := strings.Cut(marked, inContext("", "")); found {
 		return message
 	}
