@@ -16,10 +16,12 @@ import (
 // lock if its package cannot be built separately.
 func locate(newLock any, test string) (lock userlock.Lock, root string, err error) {
 	lock = userlock.Lock{Bounds: userlock.DefaultBounds(), Offline: true} // REDIS_URL may be there for other tests
-	if lock.Dir, err = os.Getwd(); err != nil {
+	lock.Dir, err = os.Getwd()
+	if err != nil {
 		return lock, "", err
 	}
-	if root, err = findLab(lock.Dir); err != nil {
+	root, err = findLab(lock.Dir)
+	if err != nil {
 		return lock, "", err
 	}
 	constructor := runtime.FuncForPC(reflect.ValueOf(newLock).Pointer())

@@ -73,7 +73,8 @@ func (l *composed) TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 	}
 	sent := time.Now()
 	taken, err := l.acquire(ctx, ttl)
-	if l.failed = err != nil; taken {
+	l.failed = err != nil
+	if taken {
 		l.startRenewal(l.token, sent, ttl)
 	}
 	return taken, err

@@ -55,7 +55,8 @@ func OnceValues[T1, T2 any](f func() (T1, T2)) func() (T1, T2) {
 		f, returned = nil, true
 	}
 	return func() (T1, T2) {
-		if once.Do(run); !returned {
+		once.Do(run)
+		if !returned {
 			panic(panicked)
 		}
 		return value1, value2

@@ -91,7 +91,8 @@ func (rw *RWMutex) RUnlock() {
 	if rw.readers == 0 {
 		panic("sync: RUnlock of unlocked RWMutex")
 	}
-	if rw.readers--; rw.readers == 0 && rw.readersDone != nil {
+	rw.readers--
+	if rw.readers == 0 && rw.readersDone != nil {
 		close(rw.readersDone)
 		rw.readersDone = nil
 	}

@@ -24,14 +24,16 @@ var tuning struct {
 func TuneMemory() (restore func()) {
 	tuning.Lock()
 	defer tuning.Unlock()
-	if tuning.searches++; tuning.searches == 1 {
+	tuning.searches++
+	if tuning.searches == 1 {
 		tuning.limit, tuning.gcPercent = debug.SetMemoryLimit(-1), debug.SetGCPercent(400)
 		debug.SetMemoryLimit(min(smallHeap, tuning.limit))
 	}
 	return func() {
 		tuning.Lock()
 		defer tuning.Unlock()
-		if tuning.searches--; tuning.searches == 0 {
+		tuning.searches--
+		if tuning.searches == 0 {
 			debug.SetMemoryLimit(tuning.limit)
 			debug.SetGCPercent(tuning.gcPercent)
 		}
