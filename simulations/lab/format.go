@@ -51,14 +51,6 @@ func explain(err error) (text string) {
 	return strings.TrimSuffix(text, "\n")
 }
 
-// capitalize begins an English sentence with a capital letter. A Chinese one may begin with a name.
-func capitalize(sentence string) string {
-	if i18n.Chinese() {
-		return sentence
-	}
-	return strings.ToUpper(sentence[:1]) + sentence[1:]
-}
-
 func list(invariants []judge.Invariant) string {
 	var names []string
 	for _, i := range invariants {

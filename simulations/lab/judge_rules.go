@@ -59,7 +59,7 @@ func (g *ruleGroup) add(f userlock.Finding) {
 		case f.Asked == "": // the lock has ended the test of the rule
 			failure = f.Rule + " " + failure
 		}
-		g.list += "- " + capitalize(failure) + "\n"
+		g.list += "- " + i18n.Capitalize(failure) + "\n"
 	}
 }
 

@@ -55,9 +55,9 @@ func verdictLine(c userlock.Conclusion) string {
 	}
 	if before, command, found := strings.Cut(c.Reason, "`"); found && strings.Count(command, "`") == 1 && strings.HasSuffix(command, "`") {
 		// Code at the end of the Markdown gets a line of its own, to be copied.
-		return markdown.Wrap(capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n\n" + c.Verdict.Word()
+		return markdown.Wrap(i18n.Capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n\n" + c.Verdict.Word()
 	}
-	return markdown.Wrap(i18n.Sprintf("%s.", capitalize(c.Reason))) + "\n" + c.Verdict.Word()
+	return markdown.Wrap(i18n.Sprintf("%s.", i18n.Capitalize(c.Reason))) + "\n" + c.Verdict.Word()
 }
 
 // judgeDetails is everything before the verdict, as Markdown. What explains the verdict comes last, because that

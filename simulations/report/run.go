@@ -59,10 +59,7 @@ func (s Run) Picture() picture.Picture { return picture.Of(s.Trace, s.Verdict ==
 
 // Sentence says what happens, what the promise means, and how it was broken.
 func (s Run) Sentence() string {
-	what := i18n.Lookup(s.What)
-	if !i18n.Chinese() { // a Chinese sentence may begin with a term such as "key"
-		what = strings.ToUpper(what[:1]) + what[1:]
-	}
+	what := i18n.Capitalize(i18n.Lookup(s.What))
 	switch {
 	case s.Verdict == verdict.Broken:
 	case s.About == "":

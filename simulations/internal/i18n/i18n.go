@@ -98,3 +98,11 @@ func Message(marked string) string {
 	}
 	return marked
 }
+
+// Capitalize begins an English sentence with a capital letter. A Chinese one may begin with a name.
+func Capitalize(sentence string) string {
+	if Chinese() {
+		return sentence
+	}
+	return strings.ToUpper(sentence[:1]) + sentence[1:]
+}

@@ -119,10 +119,13 @@ func (s session) SetStockWithToken(ctx context.Context, stock int, token int64) 
 func (s session) workSlowly(ctx context.Context) {
 	if delay := *s.delay; delay > 0 {
 		*s.delay = 0
-		appcheck.Step(ctx, i18n.Sprintf("work for %s", trace.Seconds(delay)))
+		appcheck.Step(ctx, WorkStep(delay))
 		time.Sleep(delay)
 	}
 }
+
+// WorkStep describes the step with which a process begins its slow work.
+func WorkStep(d time.Duration) string { return i18n.Sprintf("work for %s", trace.Seconds(d)) }
 
 // Plain hides the conditional writes of a database, also from a type assertion.
 func Plain(db shop.GuardedDB) shop.DB { return plainDB{db, db} }

@@ -3,13 +3,13 @@
 package postgres
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 	"redislocklab/simulations/trace"
@@ -32,13 +32,12 @@ func startRedis(t *testing.T, pg *pgtest.Server, model modelRun) redisServers {
 		return single
 	}
 
-	// The trace says how many writes are lost, but not which commands write. A rehearsal on the single server shows it.
+	// The schedule says how many writes are lost, but not which commands write. A rehearsal on the single server shows it.
 	writes := newRealRun(t, pg, model, single).writesBefore(failover)
-	lost := 1
-	if call := model.Trace[failover].Call; call != "failover: Redis loses its last write" {
-		_, err := fmt.Sscanf(call, "failover: Redis loses its last %d writes", &lost)
-		require.NoError(t, err, call)
-	}
+	steps := schedule.Split(model.Schedule)
+	step := slices.IndexFunc(steps, func(step string) bool { return step[:1] == schedule.Failover })
+	_, nth, _ := schedule.ParseStep(steps[step])
+	lost := nth + 1
 	require.GreaterOrEqual(t, len(writes), lost)
 
 	pair := realredis.StartPair(t)

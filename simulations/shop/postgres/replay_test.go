@@ -5,6 +5,7 @@ package postgres
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -106,7 +107,8 @@ func (r *realRun) follow(i int) {
 	}
 	switch e.Kind {
 	case trace.Stepped:
-		if !strings.HasPrefix(e.Call, "work for ") { // the time of the next step makes the work slow
+		request := r.model.situation.Requests[slices.Index(r.processes, r.actor(e))]
+		if e.Call != shopcheck.WorkStep(request.Works) { // the time of the next step makes the work slow
 			require.Equal(r.t, e.Command.Reply.Text, r.executeStatement(e), "%s: %s", e.Actor, e.Call)
 		}
 	case trace.Carried:
@@ -134,7 +136,7 @@ func (r *realRun) compareEnd() {
 		switch {
 		case p.crashed:
 			results = append(results, errStopped)
-		case strings.Contains(r.model.Failure, p.name+" has not ended"):
+		case slices.Contains(r.model.Unfinished, p.name):
 			require.Empty(r.t, p.result, "%s has ended", p.name)
 		default:
 			p.start()
