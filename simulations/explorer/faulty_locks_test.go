@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -18,7 +18,7 @@ func TestExploreFaultyLocks(t *testing.T) {
 		lock   toy.Locker
 		bounds Bounds
 		breaks judge.Invariant
-		text   string
+		want   want
 	}{
 		"lost reply, and a new token for each attempt": {
 			toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
@@ -33,7 +33,7 @@ func TestExploreFaultyLocks(t *testing.T) {
 						return ctx.Err()
 					}
 				}
-			}}, Bounds{Actors: 1, Expiries: -1, Faults: 1}, judge.NoOrphan, "its own key",
+			}}, Bounds{Actors: 1, Expiries: -1, Faults: 1}, judge.NoOrphan, want{conflict: trace.OwnKey, of: "A"},
 		},
 		"second attempt forgets that it has the lock": {
 			toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
@@ -43,7 +43,7 @@ func TestExploreFaultyLocks(t *testing.T) {
 					l.Token = ""
 				}
 				return n > 0, err
-			}}, Bounds{Actors: 1, Expiries: -1, Faults: 1, Check: []judge.Invariant{judge.NoOrphan}}, judge.NoOrphan, "has not released",
+			}}, Bounds{Actors: 1, Expiries: -1, Faults: 1, Check: []judge.Invariant{judge.NoOrphan}}, judge.NoOrphan, want{conflict: trace.NotReleased, of: "A"},
 		},
 		"polling without a pause": {
 			toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
@@ -53,17 +53,17 @@ func TestExploreFaultyLocks(t *testing.T) {
 					}
 				}
 				return ctx.Err()
-			}}, Bounds{}, judge.BoundedWait, "B waited 16s, but its time limit was 15s",
+			}}, Bounds{}, judge.BoundedWait, want{conflict: trace.WaitTooLong, of: "B", names: " 16s,.* 15s"},
 		},
 		"Unlock does not return": {
 			toy.Locker{Give: func(ctx context.Context, _ *toy.Locker) error { <-ctx.Done(); return ctx.Err() }},
-			Bounds{Actors: 1}, judge.Sound, "does not return",
+			Bounds{Actors: 1}, judge.Sound, want{cause: cause.UnlockHangs},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			report := Explore(t, test.lock.Subject(), test.bounds)
 			report.Require(t, verdict.Broken, test.breaks)
-			require.Contains(t, report.Violation.Text, test.text)
+			test.want.require(t, report)
 		})
 	}
 }

@@ -12,7 +12,9 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/toy"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -61,7 +63,27 @@ type lockVariant struct {
 	lock    lock
 	bounds  Bounds
 	verdict verdict.Verdict
-	message string // part of the violation, or of the reason why it cannot be judged
+	want    want
+}
+
+// want is why a lock is broken, or cannot be judged.
+type want struct {
+	cause    cause.Cause
+	conflict trace.ConflictKind // of the last event
+	of       string             // the process that the conflict concerns
+	names    string             // a regular expression for what the message must name
+}
+
+func (w want) require(t *testing.T, report verdict.Report) {
+	t.Helper()
+	var conflict trace.Conflict
+	if n := len(report.Trace); n > 0 {
+		conflict = report.Trace[n-1].Conflict
+	}
+	message := report.Violation.Text + report.Reason
+	require.Equal(t, w.cause, report.Cause, message)
+	require.Equal(t, trace.Conflict{Kind: w.conflict, Process: w.of}, conflict, message)
+	require.Regexp(t, w.names, message)
 }
 
 // lockVariants are locks with another design than those of the lab.
@@ -76,7 +98,7 @@ func TestExploreLockVariants(t *testing.T) {
 			subject := test.lock.Subject()
 			report := Explore(t, subject, test.bounds)
 			require.Equal(t, test.verdict, report.Verdict, "%s%s\n%s", report.Violation.Text, report.Reason, report)
-			require.Contains(t, report.Violation.Text+report.Reason, test.message)
+			test.want.require(t, report)
 			if report.Schedule != "" {
 				require.Equal(t, report.Violation.Text, Replay(t, subject, test.bounds, report.Schedule).Violation.Text)
 			}

@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -88,7 +89,7 @@ func TestExploreIncludesCrashesAfterARenewal(t *testing.T) {
 			lock := toy.Parts{Take: "SET NX GET", Token: "kept after an error", Wait: wait, Renew: "adds", Tell: tell}.Subject()
 			report := Explore(t, lock, Bounds{Faults: 1, Check: []judge.Invariant{judge.NoOrphan}})
 			report.Require(t, verdict.Broken, judge.NoOrphan)
-			require.Contains(t, report.Violation.Text, "A crashed, and its lock stays for 16.666s, although its TTL was 10s")
+			want{conflict: trace.OutlivesOwner, of: "A", names: " 16.666s,.* 10s"}.require(t, report)
 		}
 	}
 }

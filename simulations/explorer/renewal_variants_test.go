@@ -5,31 +5,33 @@ import (
 	"sync"
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
 // renewalVariants tell the holder that its lock is lost, or leave a goroutine running, as for renewals.
 var renewalVariants = []lockVariant{
-	{"context ends at once", lock{Tell: leaseContext(0)}, Bounds{}, verdict.Broken, "A is told that its lock is lost, but it still holds it for 10s"},
-	{"context ends just before the lease", lock{Tell: leaseContext(9 * time.Second), Give: checkedUnlock}, Bounds{}, verdict.Holds, ""},
-	{"context ends just after the lease", lock{Tell: leaseContext(10100 * time.Millisecond)}, Bounds{}, verdict.Broken, "has not reported that"},
+	{"context ends at once", lock{Tell: leaseContext(0)}, Bounds{}, verdict.Broken, want{conflict: trace.FalseLoss, of: "A", names: " 10s"}},
+	{"context ends just before the lease", lock{Tell: leaseContext(9 * time.Second), Give: checkedUnlock}, Bounds{}, verdict.Holds, want{}},
+	{"context ends just after the lease", lock{Tell: leaseContext(10100 * time.Millisecond)}, Bounds{}, verdict.Broken, want{conflict: trace.LossNotReported, of: "A"}},
 	{"TTL rounded down to seconds", lock{Tell: leaseContext(10400 * time.Millisecond), Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		return l.Client.SetNX(ctx, l.Key, l.Token, ttl.Truncate(time.Second)).Result()
-	}}, Bounds{}, verdict.Broken, "has not reported that"},
+	}}, Bounds{}, verdict.Broken, want{conflict: trace.LossNotReported, of: "A"}},
 	{"context of Lock ends that of the holder", lock{
 		Wait: func(ctx context.Context, l *lock, ttl time.Duration) error {
 			_, err := l.Attempt(ctx, ttl)
 			return err
 		},
 		Tell: func(l *lock) context.Context { return l.Caller },
-	}, Bounds{Check: []judge.Invariant{judge.Told}}, verdict.Broken, "because the context passed to Lock has ended"},
+	}, Bounds{Check: []judge.Invariant{judge.Told}}, verdict.Broken, want{conflict: trace.FalseLoss, of: "A", names: "context .* Lock"}},
 	{"goroutine leak", lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		go func() { <-make(chan bool) }()
 		n, err := l.Attempt(ctx, ttl)
 		return n > 0, err
-	}}, Bounds{}, verdict.Broken, "the lock leaves a goroutine behind, started at renewal_variants_test.go"},
-	{"goroutine that serves the whole process", lock{Take: startsOnce(), Give: checkedUnlock}, Bounds{}, verdict.NotJudged, "it seems to serve the whole process"},
+	}}, Bounds{}, verdict.Broken, want{cause: cause.Leak, names: "goroutine .* renewal_variants_test.go"}},
+	{"goroutine that serves the whole process", lock{Take: startsOnce(), Give: checkedUnlock}, Bounds{}, verdict.NotJudged, want{cause: cause.ServesProcess}},
 	{"watchdog continues after the unlock", lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		n, err := l.Attempt(ctx, ttl)
 		if n > 0 {
@@ -40,7 +42,7 @@ var renewalVariants = []lockVariant{
 			}()
 		}
 		return n > 0, err
-	}}, Bounds{}, verdict.Broken, "the lock still sends commands after its release"},
+	}}, Bounds{}, verdict.Broken, want{cause: cause.SendsAfterRelease}},
 	{"watchdog notices the unlock", lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		n, err := l.Attempt(ctx, ttl)
 		if n > 0 {
@@ -52,8 +54,8 @@ var renewalVariants = []lockVariant{
 			}()
 		}
 		return n > 0, err
-	}}, Bounds{}, verdict.Holds, ""},
-	{"unlock while the watchdog starts its next timer", renewedByTimers(), Bounds{}, verdict.Broken, "its lock still sends commands"},
+	}}, Bounds{}, verdict.Holds, want{}},
+	{"unlock while the watchdog starts its next timer", renewedByTimers(), Bounds{}, verdict.Broken, want{conflict: trace.SendsAfterEnd, of: "A"}},
 }
 
 func renew(l *lock, ttl time.Duration) (int, error) {

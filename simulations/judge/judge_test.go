@@ -52,7 +52,8 @@ func TestKeyDeterminesTheOwner(t *testing.T) {
 	require.Equal(t, b, carryOut(b, "one"), "values are not compared")
 	require.Nil(t, j.Broken())
 	require.Nil(t, carryOut(a, ""))
-	require.Equal(t, "A deleted the lock that B holds", j.Broken().Text)
+	require.Equal(t, judge.OwnerOnly, j.Broken().Invariant)
+	require.Regexp(t, `^A .* B `, j.Broken().Text)
 	last := j.Trace()[len(j.Trace())-1]
 	require.Equal(t, trace.Conflict{Kind: trace.KeyDeleted, Process: "B"}, last.Conflict)
 	require.Equal(t, "B", j.Trace()[last.Against-1].Owner)

@@ -1,34 +1,15 @@
 package lab
 
 import (
-	"flag"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/i18n"
 )
-
-var update = flag.Bool("update", false, "write the golden files in testdata instead of comparing with them")
-
-// requireGolden requires that a text is that of testdata/NAME.golden. After an intended change, this rewrites the files:
-//
-//	go test ./simulations/lab -run TestName -update
-func requireGolden(t *testing.T, name, text string) {
-	t.Helper()
-	file := filepath.Join("testdata", name+".golden")
-	if *update {
-		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
-		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
-	}
-	want, err := os.ReadFile(file)
-	require.NoError(t, err, "go test -update writes it")
-	require.Equal(t, strings.ReplaceAll(string(want), "\r\n", "\n"), text, "%s: go test -update accepts the change", file)
-}
 
 // The golden files have the wording of these commands, so that other tests need not quote it.
 func TestOutput(t *testing.T) {
@@ -54,7 +35,7 @@ func TestOutput(t *testing.T) {
 			}
 			text += "$ " + c.line + "\n" + output + "\n"
 		}
-		requireGolden(t, "commands."+lab.Language, text)
+		golden.Require(t, "commands."+lab.Language, text)
 	})
 }
 

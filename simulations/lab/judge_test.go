@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
@@ -16,7 +17,7 @@ import (
 func TestJudgeOutput(t *testing.T) {
 	lab := labWithBuiltStages(t)
 	text := lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0")
-	requireGolden(t, "judge", text)
+	golden.Require(t, "judge", text)
 	story := text[strings.Index(text, "    clock"):strings.Index(text, "  Consequence")]
 	require.Contains(t, lab.run(nil, "replay-lock", "stage2_owner_token", "AAAtBA")+"\n", story, "a replay must print the same run")
 	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "nonsense"}, false), "no schedule")
@@ -25,7 +26,7 @@ func TestJudgeOutput(t *testing.T) {
 
 func TestJudgeRefusesBadInputWithStatus2(t *testing.T) {
 	lab := newLab(t)
-	require.Equal(t, "not judged: there is no folder ../nowhere\n", lab.run(exitStatus(2), "judge", "../nowhere"))
+	require.Contains(t, lab.run(exitStatus(2), "judge", "../nowhere"), "../nowhere")
 	require.Contains(t, lab.run(exitStatus(2), "judge", ""), "make judge LOCK=")
 	require.Contains(t, lab.run(exitStatus(2), "judge", "stage3_lua", "9"), "ACTORS=9")
 	require.Contains(t, lab.run(exitStatus(2), "judge", "stage3_lua", "", "", "", "safe"), `no promise "safe"`)
@@ -36,17 +37,14 @@ func TestJudgeRefusesBadInputWithStatus2(t *testing.T) {
 func TestJudgeExplainsAWrongFolder(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
 	lab := newLab(t)
-	for folder, want := range map[string]string{
-		"../nowhere":          "not judged: there is no folder ../nowhere\n",
-		"go.mod":              "not judged: go.mod is a file; LOCK must be the folder of a package\n",
-		".":                   "not judged: . has no Go files; LOCK must be the folder of the lock's package\n",
-		"simulations/drawing": "Package drawing has no function New; the judge needs New(client\n",
-	} {
+	text := ""
+	for _, folder := range []string{"../nowhere", "go.mod", ".", "simulations/drawing"} {
 		lab.Language = ""
-		require.True(t, strings.HasPrefix(lab.run(notJudged, "judge", folder), want), lab.out)
+		text += lab.run(notJudged, "judge", folder) + "\n"
 		lab.Language = "zh"
 		require.NotRegexp(t, englishSentence, lab.run(notJudged, "judge", folder))
 	}
+	golden.Require(t, "wrong-folder", text)
 }
 
 func TestVerdictLine(t *testing.T) {
@@ -65,12 +63,11 @@ func TestVerdictLine(t *testing.T) {
 func TestJudgeNamesTheCauseOfSkippedSteps(t *testing.T) {
 	judged := userlock.Judged{Incomplete: true, Crash: "it panics", Findings: []userlock.Finding{{Race: "misdelete", Verdict: verdict.Holds}}}
 	lock := userlock.Lock{Folder: "mine"}
-	require.Contains(t, judgeText(lock, judged.Conclude(lock), false, false), "because the lock ends the")
+	ofLock := judgeText(lock, judged.Conclude(lock), false, false)
 	lock = userlock.Lock{Program: "./mine"}
 	judged.Crash, judged.Reason = "", "the program has ended"
-	text := judgeText(lock, judged.Conclude(lock), false, false)
-	require.Contains(t, text, "The judge has skipped the remaining steps.")
-	require.NotContains(t, text, "the lock ends the process")
+	ofProgram := judgeText(lock, judged.Conclude(lock), false, false)
+	golden.Require(t, "skipped-steps", ofLock+"\n"+ofProgram)
 }
 
 // The embedded Redis may not support a command of the lock, while the server of REDIS_URL does.
@@ -84,12 +81,7 @@ func TestJudgeShowsVerdictsOfTheServerOnly(t *testing.T) {
 	}}
 	text := judgeText(lock, judged.Conclude(lock), false, false)
 	require.Regexp(t, `(?m)^  misdelete .*not judged .*BROKEN$`, text)
-	require.Contains(t, text, "A deletes the lock of B\n")
-	require.Contains(t, text, "Do not use this lock: two processes can hold it")
-	require.Contains(t, text, "Again: make replay LOCK=mine RACE=misdelete\n\nIt happened on your server: use the same REDIS_URL.")
-	require.True(t, strings.HasSuffix(text, "\n\nBROKEN: owner-only (two holders)\n"), text)
-
-	require.Contains(t, text, "\nSome races are not judged: "+reason+".\n")
+	golden.Require(t, "server-only", text)
 
 	judged.Findings = judged.Findings[:2]
 	require.Equal(t, "mine\n\nnot judged: "+reason+"\n", judgeText(lock, judged.Conclude(lock), false, false))
@@ -111,8 +103,7 @@ func TestJudgeShowsARaceInRealTime(t *testing.T) {
 	require.Regexp(t, `(?m)^  race .* in real time$`, text)
 	require.Regexp(t, `(?m)^  misdelete .* –  .* holds$`, text)
 	require.Regexp(t, `(?m)^  overrun .* –  .* BROKEN\*$`, text)
-	require.Contains(t, text, "The lock is judged only in real time, because the program sends EVAL between\ntwo calls.")
-	require.True(t, strings.HasSuffix(text, "\n\nholds in the races; not every interleaving was tried\n"), text)
+	golden.Require(t, "real-time", text)
 
 	for i := range judged.Findings[2:] {
 		judged.Findings[2+i].Verdict, judged.Findings[2+i].Reason = verdict.NotJudged, "there is no server"
@@ -130,7 +121,7 @@ func TestRaceTableNamesOtherPromises(t *testing.T) {
 		{Race: "wait-budget", Verdict: verdict.Holds},
 		{Bounds: &explorer.Bounds{Actors: 2}, Checked: []judge.Invariant{judge.OwnerOnly}, Verdict: verdict.Holds},
 	}}
-	require.Contains(t, raceTable(lock, judged.Conclude(lock)), "\nThe promise that breaks in handoff, holder-crash is owner-only.\n")
+	require.Regexp(t, `handoff, holder-crash \w+ owner-only`, raceTable(lock, judged.Conclude(lock)))
 }
 
 func TestRulesText(t *testing.T) {
@@ -142,12 +133,5 @@ func TestRulesText(t *testing.T) {
 		{RuleName: "busy", Verdict: verdict.Broken, Convention: true, Rule: "A call.", Message: "a call: expected ErrBusy, got no error", Asked: "contract/concurrent.go:1"},
 		{RuleName: "not judged", Verdict: verdict.NotJudged, Convention: true, Rule: "The other.", Reason: "it waits for a mutex"},
 	}
-	require.Equal(t, `General rules: 1 kept, 2 not kept.
-
-- Second Unlock: expected an error, got no error
-- Nothing panics. The lock ends the process at lock.go:3: panic: no
-
-Conventions of this project: 0 kept, 1 not kept, 1 not judged (RULES=all lists them).
-`, rulesText(rules, false))
-	require.Contains(t, rulesText(rules, true), "1 not judged.\n\n- A call: expected ErrBusy, got no error\n- Not judged: The other. (it waits for a mutex)\n")
+	golden.Require(t, "rules", rulesText(rules, false)+"\n"+rulesText(rules, true))
 }

@@ -28,7 +28,7 @@ func TestTimeLimit(t *testing.T) {
 		time.Sleep(timeLimit - time.Second)
 		require.Empty(t, sentence)
 		time.Sleep(2 * time.Second)
-		require.Equal(t, "race was stopped after 10 minutes. A lock may contain an endless loop.", sentence)
+		require.Regexp(t, `^race .* 10 minutes`, sentence)
 		stop()
 
 		sentence = ""

@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/realredis"
@@ -100,25 +101,17 @@ func requireModest(t *testing.T, c Conclusion) {
 }
 
 func TestCorrectTwins(t *testing.T) {
-	for lock, says := range map[string]string{
-		"":                     "Longer work needs a lock that renews",
-		"one client":           "Longer work needs a lock that renews",
-		"watchdog":             "The watchdog, during work of up to 100 leases.",
-		"sleeps":               "Longer work needs a lock that renews",
-		"watchdog; sleeps":     "The watchdog, during work of up to 100 leases.",
-		"watchdog; one client": "is not told of its loss",
-		"whole seconds only":   "Not run (short-ttl): the lock refuses a TTL below one second with an error.",
-		"at most 15s":          "Longer TTLs: for 20.7s, the lease is 15s.",
-		"single use":           "Not run (second-use): the lock refuses a second use with an error.",
-		"other methods":        "Lock is not called, because its signature is not Lock(ctx, ttl) error. Other methods: Extend.",
+	text := ""
+	for _, lock := range []string{
+		"", "one client", "watchdog", "sleeps", "watchdog; sleeps", "watchdog; one client",
+		"whole seconds only", "at most 15s", "single use", "other methods",
 	} {
-		t.Run(lock, func(t *testing.T) {
-			c := concludeWithoutRules(sessionFor(t, lock))
-			require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Violations)
-			require.Contains(t, strings.Join(slices.Concat(c.Tested, c.NotTested, c.Guidance), " "), says)
-			requireModest(t, c)
-		})
+		c := concludeWithoutRules(sessionFor(t, lock))
+		require.Equal(t, verdict.Holds, c.Verdict, "%s: %s %v", lock, c.Reason, c.Violations)
+		requireModest(t, c)
+		text += "# " + lock + "\n" + strings.Join(slices.Concat(c.Tested, c.NotTested, c.Guidance), "\n") + "\n\n"
 	}
+	golden.Require(t, "correct-twins", text)
 }
 
 // These locks poll, so a lost reply and a slow network delay them. Nothing else is wrong.
@@ -170,19 +163,19 @@ func TestViolationThatCanBeReplayedIsPreferred(t *testing.T) {
 func TestPromisesLimitTheVerdict(t *testing.T) {
 	c := concludeWithoutRules(sessionFor(t, "watchdog; releases", judge.OwnerOnly))
 	require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Broken)
-	require.Contains(t, c.NotTested[0], "Promises other than owner-only.")
+	require.Contains(t, c.NotTested[0], string(judge.OwnerOnly))
 	require.Empty(t, c.Guidance)
 }
 
 // A lease that is far too long makes the races about its end useless.
 func TestRaceThatTestsNothingDoesNotHold(t *testing.T) {
-	c := concludeWithoutRules(sessionFor(t, "watchdog; wrong unit", judge.OwnerOnly))
-	require.Equal(t, verdict.NotJudged, c.Verdict)
-	require.Contains(t, c.Reason, "the lease is much longer than the TTL")
-
-	c = concludeWithoutRules(sessionFor(t, "watchdog; too rarely", judge.OwnerOnly))
-	require.Equal(t, verdict.NotJudged, c.Verdict)
-	require.Equal(t, "the fault of the race was never injected", c.Reason)
+	text := ""
+	for _, lock := range []string{"watchdog; wrong unit", "watchdog; too rarely"} {
+		c := concludeWithoutRules(sessionFor(t, lock, judge.OwnerOnly))
+		require.Equal(t, verdict.NotJudged, c.Verdict, lock)
+		text += "# " + lock + "\n" + c.Reason + "\n\n"
+	}
+	golden.Require(t, "useless-races", text)
 }
 
 func TestClassesInRealTime(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -20,16 +21,17 @@ var expectedVerdicts = []struct {
 	promises         []judge.Invariant // to check; Broken means all of them. nil: those that the lock makes
 	expiries, faults int               // as in explorer.Bounds
 	verdict          verdict.Verdict
-	broken           judge.Invariant // for Broken without promises
-	consequence      Consequence     // for Broken; "": any
-	reason           string          // for NotJudged: a part of it
-	shows            string          // for Broken: a part of the timeline
+	broken           judge.Invariant    // for Broken without promises
+	consequence      Consequence        // for Broken; "": any
+	reason           string             // for NotJudged: a part of it
+	conflict         trace.ConflictKind // for Broken: of the last event of the worst violation; "": any
+	shows            string             // for Broken: a part of the timeline
 
 	short bool // judge the lock with -short, too
 }{
 	{folder: "lua", faults: 1, verdict: verdict.Holds, short: true},
 	{folder: "lua", promises: []judge.Invariant{judge.NoOrphan, judge.OwnerOnly}, faults: 1, verdict: verdict.Holds},
-	{folder: "plain_delete", promises: only(judge.OwnerOnly), verdict: verdict.Broken, shows: "A deleted the lock that B holds", short: true},
+	{folder: "plain_delete", promises: only(judge.OwnerOnly), verdict: verdict.Broken, conflict: trace.KeyDeleted, short: true},
 
 	{folder: "polling", promises: only(judge.NoOrphan), faults: 1, verdict: verdict.Broken, shows: "reply lost"},
 	{folder: "separate_ttl", promises: only(judge.NoOrphan), faults: 1, verdict: verdict.Broken, shows: "crashes"},
@@ -37,31 +39,31 @@ var expectedVerdicts = []struct {
 	{folder: "counter", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Holds},
 	{folder: "counter", promises: only(judge.NoOrphan), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "crashes"},
 	{folder: "blocked_pop", promises: safety, faults: 1, verdict: verdict.Holds},
-	{folder: "dead_waiter", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "the lock was free for", consequence: Blocked},
+	{folder: "dead_waiter", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, conflict: trace.FreeTooLong, consequence: Blocked},
 	{folder: "nanoseconds", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "time_as_argument", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "redis_time", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "goroutine_number", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Holds},
 	{folder: "pipeline", promises: only(judge.Exclusion), expiries: noExpiry, verdict: verdict.Broken, shows: "HLEN"},
-	{folder: "deadline_as_value", promises: only(judge.OwnerOnly), verdict: verdict.Broken, shows: "A deleted the lock that B holds"},
+	{folder: "deadline_as_value", promises: only(judge.OwnerOnly), verdict: verdict.Broken, conflict: trace.KeyDeleted},
 	{folder: "deadline_in_field", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "deadline_in_nanoseconds", faults: 1, verdict: verdict.Holds},
-	{folder: "process_id", promises: only(judge.OwnerOnly), verdict: verdict.Broken, shows: "overwrote the lock"},
+	{folder: "process_id", promises: only(judge.OwnerOnly), verdict: verdict.Broken, conflict: trace.KeyOverwritten},
 	{folder: "renewed_deadline", verdict: verdict.Holds},
 	{folder: "free_value", faults: 1, verdict: verdict.Holds},
 	{folder: "claims", verdict: verdict.Holds},
 	{folder: "token_in_list", promises: only(judge.NoOrphan), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "crashes"},
-	{folder: "semaphore", promises: only(judge.OwnerOnly), verdict: verdict.Broken, shows: "lets other processes acquire the lock that B holds"},
+	{folder: "semaphore", promises: only(judge.OwnerOnly), verdict: verdict.Broken, conflict: trace.KeyDeleted, shows: "lets other processes"},
 	{folder: "transaction", promises: only(judge.OwnerOnly), verdict: verdict.Broken, shows: "EXEC SET NX, EXPIRE"},
-	{folder: "equal_seeds", promises: only(judge.OwnerOnly), verdict: verdict.Broken, shows: "both use the same token"},
-	{folder: "ten_attempts", promises: only(judge.BoundedWait), expiries: noExpiry, verdict: verdict.Broken, shows: "gave up after 1s"},
+	{folder: "equal_seeds", promises: only(judge.OwnerOnly), verdict: verdict.Broken, conflict: trace.KeyDeleted, shows: "same token"},
+	{folder: "ten_attempts", promises: only(judge.BoundedWait), expiries: noExpiry, verdict: verdict.Broken, conflict: trace.GaveUpEarly, shows: "after 1s"},
 	{folder: "fair_queue", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
 	{folder: "fair_queue", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "reply lost"},
 	{folder: "random_delay", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
-	{folder: "late_subscription", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "the lock was free for 10s", consequence: Delay},
+	{folder: "late_subscription", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, conflict: trace.FreeTooLong, shows: "free for 10s", consequence: Delay},
 	{folder: "watchdog", verdict: verdict.Holds},
-	{folder: "endless_watchdog", promises: only(judge.NoOrphan), verdict: verdict.Broken, shows: "still sends commands"},
-	{folder: "heartbeat", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Broken, shows: "<- too early"},
+	{folder: "endless_watchdog", promises: only(judge.NoOrphan), verdict: verdict.Broken, conflict: trace.SendsAfterEnd},
+	{folder: "heartbeat", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Broken, conflict: trace.ShortLease},
 	{folder: "second_unlock", verdict: verdict.Broken, broken: judge.Sound, shows: "close of closed channel"},
 	{folder: "fails_open", verdict: verdict.Broken, broken: judge.Exclusion, shows: "TryLock without a connection"},
 	{folder: "fails_open", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
@@ -103,6 +105,10 @@ func TestExpectedVerdicts(t *testing.T) {
 			require.Equal(t, test.verdict, c.Verdict, "%s\n%s", c.Reason, story)
 			require.Contains(t, c.Reason, test.reason)
 			require.Contains(t, story, test.shows)
+			if test.conflict != "" {
+				events := c.Violations[0].Run.Trace
+				require.Equal(t, test.conflict, events[len(events)-1].Conflict.Kind, story)
+			}
 			if test.consequence != "" {
 				require.Equal(t, test.consequence, c.Violations[0].Consequence(), story)
 			}

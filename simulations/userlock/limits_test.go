@@ -136,7 +136,7 @@ func TestMissingFeatureIsNotTheFaultOfALockInGo(t *testing.T) {
 	for _, reaction := range []string{"return err", "if err != nil { panic(err) }; return nil", "if err != nil { log.Fatal(err) }; return nil"} {
 		c := concludeLock(t, lockInGo(t, setNX, release+reaction))
 		require.Equal(t, verdict.NotJudged, c.Verdict, reaction)
-		require.Equal(t, "cmsgpack is unknown to the embedded Redis", c.Reason)
+		require.Equal(t, verdict.OfMissingFeature("cmsgpack").Reason, c.Reason)
 	}
 	misspelled := strings.Replace(release, "cmsgpack", "msgpack", 1)
 	require.Equal(t, verdict.Broken, concludeLock(t, lockInGo(t, setNX, misspelled+"return err")).Verdict)

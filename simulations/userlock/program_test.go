@@ -112,17 +112,13 @@ func TestProgramNeedsServer(t *testing.T) {
 	}
 	t.Setenv("REDIS_URL", "")
 	t.Setenv("PATH", t.TempDir())
-	for behaviour, reason := range map[string]string{
-		"renews":      "the program sends GET between two calls",
-		"unsupported": "the program uses HPEXPIRE, which cannot be simulated",
-		"subscribes":  "the program sends SUBSCRIBE, which cannot be simulated",
-	} {
+	for behaviour, names := range map[string]string{"renews": "GET between", "unsupported": "uses HPEXPIRE", "subscribes": "sends SUBSCRIBE"} {
 		lock := programWith(t, behaviour)
 		judged, err := lock.Run(t.Context(), root, nil)
 		require.NoError(t, err)
 		c := judged.Conclude(lock)
 		require.Equal(t, verdict.NotJudged, c.Verdict, "%s: %s %s", behaviour, c.Crash, c.Printed)
-		require.Equal(t, reason+", so its races run in real time, and there is no server for that: install redis-server, or set REDIS_URL", c.Reason)
+		require.Regexp(t, names+".* redis-server.* REDIS_URL$", c.Reason)
 	}
 }
 
@@ -168,7 +164,7 @@ func TestProgramWithFixedLease(t *testing.T) {
 	defer s.kind.(*program).processes.Close()
 	s.Race = "gc-pause"
 	s.examine()
-	require.Equal(t, "The lease is always 3s, whatever the TTL.", s.results.Lease)
+	require.Contains(t, s.results.Lease, "always 3s")
 	step := s.replayStep()
 	found := step.run(step.Finding)
 	if found.Reason != realredis.ErrSlow.Error() {
@@ -179,7 +175,8 @@ func TestProgramWithFixedLease(t *testing.T) {
 	step = s.replayStep()
 	found = step.run(step.Finding)
 	require.Equal(t, verdict.NotJudged, found.Verdict)
-	require.Contains(t, found.Reason, "is too long for races in real time")
+	require.Equal(t, s.kind.(*program).whyTooSlow(), found.Reason)
+	require.Contains(t, found.Reason, "of 30s")
 	require.NotContains(t, found.Reason, "Redisson", "the lock is not in Java")
 	s.Program = commands.Java("shop.Lock", ".")
 	require.Contains(t, s.kind.(*program).whyTooSlow(), "Config.setLockWatchdogTimeout")

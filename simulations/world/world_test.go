@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
@@ -122,9 +123,12 @@ func TestFaultsOfAProcess(t *testing.T) {
 }
 
 func TestOverwritingTheLockBreaksOwnerOnly(t *testing.T) {
-	for _, test := range []struct{ value, want string }{
-		{"", "B overwrote the lock that A holds"},
-		{"the same", "B changed the lease of the lock that A holds"}, // the value is the same
+	for _, test := range []struct {
+		value string
+		want  trace.ConflictKind
+	}{
+		{"", trace.KeyOverwritten},
+		{"the same", trace.LeaseChanged}, // the value is the same
 	} {
 		thief := toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
 			err := l.Client.Set(ctx, l.Key, cmp.Or(test.value, l.Token), ttl).Err()
@@ -136,7 +140,9 @@ func TestOverwritingTheLockBreaksOwnerOnly(t *testing.T) {
 			w.B.TryLock(ttl)
 		}}, thief.Subject())
 		require.Equal(t, verdict.Broken, report.Verdict)
-		require.Equal(t, test.want, report.Violation.Text)
+		last := report.Trace[len(report.Trace)-1]
+		require.Equal(t, "B", last.Actor)
+		require.Equal(t, trace.Conflict{Kind: test.want, Process: "A"}, last.Conflict)
 	}
 }
 
