@@ -2,10 +2,7 @@ package sim_test
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
-	"os"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -15,11 +12,10 @@ import (
 
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/trace"
 )
-
-var update = flag.Bool("update", false, "write testdata/faults.golden instead of comparing with it")
 
 // recovery is when a paused process resumes, and a late request arrives.
 const recovery = time.Minute
@@ -27,19 +23,13 @@ const recovery = time.Minute
 // The golden file is a table of each fault and the events that it must record. In each row, a process subscribes to a
 // channel and then sends INCR, which has the fault.
 func TestFaults(t *testing.T) {
-	const file = "testdata/faults.golden"
 	table := describeFault(t, faults.Fault{Effect: "no fault"})
 	for _, f := range faults.All {
 		if f.ID != faults.Failover { // it happens to a server, and package appcheck injects it
 			table += "\n" + describeFault(t, f)
 		}
 	}
-	if *update {
-		require.NoError(t, os.WriteFile(file, []byte(table), 0o644))
-	}
-	want, err := os.ReadFile(file)
-	require.NoError(t, err)
-	require.Equal(t, strings.ReplaceAll(string(want), "\r\n", "\n"), table, "go test -update accepts the change")
+	golden.Require(t, "faults", table)
 }
 
 // describeFault returns what a run records before any time passes, and up to the recovery, and what INCR returns.
