@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -32,7 +33,7 @@ func TestReportLock(t *testing.T) {
 
 	broken := page("stage2_owner_token")
 	require.Equal(t, "stage2_owner_token: BROKEN: owner-only (two holders)", broken.Title)
-	require.Contains(t, broken.Summary, "make stage3")
+	require.Contains(t, strings.Join(broken.Summary, "\n"), "make stage3")
 	require.Len(t, broken.Highlights, 1)
 	require.Equal(t, "schedule=AAAtBA&lock=stage2_owner_token", broken.Highlights[0].Address())
 	require.Equal(t, "release", broken.Highlights[0].Runs[0].Functions()[0].Name)
