@@ -64,7 +64,7 @@ func (l *Lab) exerciseStart(args []string) (string, error) {
 		return "", err
 	}
 	judged, err := e.Run(context.Background(), l.Root, workshop.Request{Files: files})
-	return markdown.Fence("text", l.exerciseResult(e, workshop.Request{}, judged, false)), err
+	return markdown.Fence("text", l.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)), err
 }
 
 // judgeOutput is what make judge prints: args are the folder of the lock.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -25,19 +26,54 @@ func (l *Lab) exercise(args arguments) error {
 	if err := e.Check(request); err != nil {
 		return err
 	}
-	ctx, stop := interruptible()
-	defer stop()
-	judged, err := e.Run(l.showingBuilds(ctx), l.Root, request)
-	if ctx.Err() != nil {
-		return interrupted
-	} else if err != nil {
+	judged, err := l.runExercise(e, request)
+	if err != nil {
 		return err
 	}
-	fmt.Fprint(l.Out, l.exerciseResult(e, request, judged, l.colours))
+	fmt.Fprint(l.Out, l.exerciseResult(e, request, judged, usualWayOn(e), l.colours))
 	if fails(judged) {
 		return exitStatus(1)
 	}
 	return nil
+}
+
+// wayOn has the commands with which the result of an exercise ends.
+type wayOn struct {
+	again string // checks an unsolved exercise again; "": the command that repeats the failed check
+	next  string // follows a solved exercise; "": the caller goes on by itself
+}
+
+func usualWayOn(e workshop.Exercise) wayOn { return wayOn{next: e.Next} }
+
+// judgeExercise judges the whole exercise, and prints its result without the task.
+func (l *Lab) judgeExercise(e workshop.Exercise, way wayOn) (solved bool, err error) {
+	judged, err := l.runExercise(e, workshop.Request{})
+	if err != nil {
+		return false, err
+	}
+	fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, way, l.colours))
+	return judged.Done(), nil
+}
+
+// runExercise judges the reader's code. Ctrl-C ends it with the error interrupted.
+func (l *Lab) runExercise(e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {
+	ctx, stop := interruptible()
+	defer stop()
+	judged, err := e.Run(l.showingBuilds(ctx), l.Root, request)
+	if ctx.Err() != nil {
+		return judged, interrupted
+	}
+	return judged, err
+}
+
+// exerciseTask returns the title and the task of an exercise in Markdown.
+func (l *Lab) exerciseTask(e workshop.Exercise) (string, error) {
+	task, err := e.Task(l.Root)
+	return exerciseHeading(e) + task, err
+}
+
+func exerciseHeading(e workshop.Exercise) string {
+	return "# " + i18n.Sprintf("Exercise %d: %s", e.Number, i18n.Lookup(e.Title)) + "\n\n"
 }
 
 // fails reports whether the result of an exercise is a failure. An exploration that has reached its limits is none.

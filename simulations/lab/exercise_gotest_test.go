@@ -54,7 +54,7 @@ func TestTasksArePrintedInChinese(t *testing.T) {
 		require.NoError(t, err)
 		first, _, _ := strings.Cut(task, "\n")
 		judged := userlock.Judged{Findings: []userlock.Finding{{Step: e.Race, Race: e.Race, Verdict: verdict.Broken}}}
-		text := lab.exerciseResult(e, workshop.Request{}, judged, false)
+		text := lab.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)
 		require.Contains(t, strings.Join(strings.Fields(text), ""), strings.Join(strings.Fields(first), ""))
 		require.NotRegexp(t, englishSentence, strings.ReplaceAll(text, "make exercise", ""), "exercise %d", e.Number)
 	}

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,12 +17,12 @@ import (
 )
 
 // exerciseResult is all that make exercise prints: the task until it is solved, the steps, what has failed, and what to type next.
-func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j userlock.Judged, colours markdown.Colours) string {
+func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j userlock.Judged, way wayOn, colours markdown.Colours) string {
 	if j.Compiler != "" {
 		return j.Compiler + "\n"
 	}
 	kind, whole := kindOf(e), request.Race+request.Schedule == ""
-	text := "# " + i18n.Sprintf("Exercise %d: %s", e.Number, i18n.Lookup(e.Title)) + "\n\n"
+	text := exerciseHeading(e)
 	if whole && !j.Done() { // it comes first, so that a small screen keeps the result
 		task, _ := e.Task(l.Root) // the result is useful without it
 		text += task
@@ -42,7 +43,7 @@ func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j us
 	if e.Steps != nil {
 		text += "\n" + markdown.Fence("text", stepProgress(e, j))
 	}
-	return markdown.Render(text+"\n"+l.nextStep(e, j), colours)
+	return markdown.Render(text+"\n"+l.nextStep(e, j, way), colours)
 }
 
 // stepList has a line for each check that was begun.
@@ -77,7 +78,7 @@ func noResult(reason string) string {
 }
 
 // nextStep explains the result of the whole exercise, and names the commands to type next.
-func (l *Lab) nextStep(e workshop.Exercise, j userlock.Judged) string {
+func (l *Lab) nextStep(e workshop.Exercise, j userlock.Judged, way wayOn) string {
 	kind, last, number := kindOf(e), j.Last(), fmt.Sprint(e.Number)
 	text := ""
 	switch {
@@ -93,10 +94,13 @@ func (l *Lab) nextStep(e workshop.Exercise, j userlock.Judged) string {
 	}
 	text += kind.remarks(l, e, j)
 	if j.Done() {
-		return text + markdown.Fence("text",
-			i18n.Sprintf("Compare: %s", commands.Make("compare", number))+"\n"+i18n.Sprintf("Next:    %s", e.Next)+"\n")
+		lines := i18n.Sprintf("Compare: %s", commands.Make("compare", number)) + "\n"
+		if way.next != "" {
+			lines += i18n.Sprintf("Next:    %s", way.next) + "\n"
+		}
+		return text + markdown.Fence("text", lines)
 	}
-	again := commands.Fold(markdown.Width-4, i18n.Text("Again:  "), commands.Make("exercise", number, last.Replay()))
+	again := commands.Fold(markdown.Width-4, i18n.Text("Again:  "), cmp.Or(way.again, commands.Make("exercise", number, last.Replay())))
 	return text + markdown.Fence("text", again+"\n"+i18n.Sprintf("A hint: %s", commands.Make("hint", number))+"\n")
 }
 

@@ -18,7 +18,7 @@ func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 		{Step: "the rules of step 1", Verdict: verdict.Holds},
 		{Step: "the rules of step 2", Verdict: verdict.Broken, Rule: "A rule.", Story: "A story.\n", Transcript: transcript},
 	}}
-	text := newLab(t).exerciseResult(workshop.Exercises()[4], workshop.Request{}, judged, false)
+	text := newLab(t).exerciseResult(workshop.Exercises()[4], workshop.Request{}, judged, wayOn{}, false)
 	require.Contains(t, strings.Join(strings.Fields(text), " "), strings.Join(strings.Fields(transcript), " "))
 	require.Regexp(t, `done +step 1: renew\n +open +step 2: stop\n +open +step 3: report the loss\n`, text)
 	for line := range strings.Lines(text) {
@@ -33,7 +33,7 @@ func TestTaskIsPrintedUntilItIsSolved(t *testing.T) {
 		require.NoError(t, err)
 		first, _, _ := strings.Cut(task, "\n")
 		printsTask := func(request workshop.Request, result verdict.Verdict) bool {
-			text := lab.exerciseResult(e, request, userlock.Judged{Findings: []userlock.Finding{{Step: "the contract", Verdict: result}}}, false)
+			text := lab.exerciseResult(e, request, userlock.Judged{Findings: []userlock.Finding{{Step: "the contract", Verdict: result}}}, usualWayOn(e), false)
 			return strings.Contains(strings.Join(strings.Fields(text), " "), first)
 		}
 		require.True(t, printsTask(workshop.Request{}, verdict.Broken), e.Title)

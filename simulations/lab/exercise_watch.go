@@ -50,7 +50,7 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 		if isTerminal(l.Out) {
 			fmt.Fprint(l.Out, "\x1b[2J\x1b[H") // clear it
 		}
-		fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, l.colours))
+		fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), l.colours))
 		fmt.Fprint(l.Out, "\n"+l.colours.Verdicts(exerciseVerdict(e, judged))+"\n")
 		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), i18n.Text("waiting for a change (Ctrl-C ends this)"))
 	}
