@@ -13,7 +13,7 @@ import (
 // TTL, leaves a key that never expires if the process crashes between them: nobody can acquire the
 // lock again. One SET with NX and a TTL prevents that.
 var crashBeforeExpire = course.Race{
-	Name:    "crash-before-expire",
+	Name:    course.CrashBeforeExpire,
 	What:    i18n.Mark("the process crashes between two commands of TryLock, or after the last"),
 	About:   judge.NoOrphan,
 	Summary: i18n.Mark("a crash while acquiring the lock"),

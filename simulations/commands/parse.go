@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/spelling"
 )
 
 // ErrUnknown is the error of Parse for a word that is no command.
@@ -106,7 +107,7 @@ func (c Command) Arguments(given []string) ([]string, error) {
 // noArgument returns the error for a variable that the command does not read. It never shows the value.
 func (c Command) noArgument(name string) error {
 	forLock, _ := Find(c.Name + "-lock")
-	right := NearestName(name, append(variablesOf(c, forLock), settings...))
+	right := spelling.Nearest(name, append(variablesOf(c, forLock), settings...))
 	switch {
 	case right != "" && right != name && !slices.Contains(variablesOf(table...), name):
 		return i18n.Errorf("there is no variable %s; the nearest name is %s", name, right)

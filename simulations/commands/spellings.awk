@@ -1,4 +1,4 @@
-# Prints "typed:RIGHT" for each variable that was typed in another spelling, by the rule of sameWord in spelling.go:
+# Prints "typed:RIGHT" for each variable that was typed in another spelling, by the rule of SameWord in internal/spelling:
 # awk -f spellings.awk 'fault stage' FAULTS STAGE
 
 function singular(name) {

@@ -35,7 +35,7 @@ const (
 // file is the reason.
 func (l Lock) BuildAdapter(ctx context.Context, name, temp string) (path string, err error) {
 	if file := filepath.Join(l.Folder, name); !exists(file) {
-		return "", refuse(NoSource, i18n.Sprintf("there is no file %s", l.Relative(file)))
+		return "", refuse(noSource, i18n.Sprintf("there is no file %s", l.Relative(file)))
 	}
 	l, err = l.resolve()
 	if err != nil {
@@ -74,7 +74,7 @@ func (env *buildEnv) withRunner(ctx context.Context, adapter string) (files []st
 	neighbours, err := env.goCommand(ctx, "list", "-e", "-find",
 		`-f={{if eq .Name "main"}}{{join .GoFiles "/"}}/{{join .CgoFiles "/"}}{{end}}`, ".")
 	if refusal := new(Refusal); errors.As(err, &refusal) && missingModule.MatchString(refusal.Compiler) {
-		return nil, refuse(NoModule, i18n.Sprintf("a program in Go needs a go.mod; in %s, run `%s`",
+		return nil, refuse(noModule, i18n.Sprintf("a program in Go needs a go.mod; in %s, run `%s`",
 			env.Relative(env.Folder), "go mod init NAME && go mod tidy"))
 	} else if err != nil {
 		return nil, err

@@ -98,6 +98,6 @@ func TestAdapterNeedsModule(t *testing.T) {
 	_, err := Lock{Root: root, Folder: dir}.BuildAdapter(t.Context(), "adapter.go", t.TempDir())
 	refusal := new(Refusal)
 	require.ErrorAs(t, err, &refusal)
-	require.Equal(t, NoModule, refusal.Cause)
+	require.Equal(t, noModule, refusal.kind)
 	require.Contains(t, refusal.Sentence, "go mod init")
 }

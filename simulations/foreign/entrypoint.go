@@ -22,7 +22,7 @@ func (p *packages) refuseMethods(sentence string) error {
 	if p.acceptsClient() {
 		adapter = PackageAdapter
 	}
-	return refuseWithout(adapter, NoEntrypoint, sentence)
+	return refuseWithout(adapter, noEntrypoint, sentence)
 }
 
 // acceptsClient reports whether the lock's package exports a function, a variable or a field for a simulated client.
@@ -85,7 +85,7 @@ func typeOf(in *types.Package, name string) types.Type { return in.Scope().Looku
 func checkSubject(f *types.Func, subject types.Type) error {
 	want := types.NewSignatureType(nil, nil, nil, nil, types.NewTuple(types.NewVar(0, nil, "", subject)), false)
 	if !types.Identical(f.Type(), want) {
-		return refuse(NoEntrypoint, i18n.Sprintf("Subject is %s; it must be func() locks.Subject", types.TypeString(f.Type(), packageName)))
+		return refuse(noEntrypoint, i18n.Sprintf("Subject is %s; it must be func() locks.Subject", types.TypeString(f.Type(), packageName)))
 	}
 	return nil
 }

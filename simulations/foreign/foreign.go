@@ -78,11 +78,11 @@ func (l Lock) resolve() (_ Lock, err error) {
 		l.Folder = target
 	}
 	if info, err := os.Stat(l.Folder); err != nil {
-		return l, refuse(NoSource, i18n.Sprintf("there is no folder %s", l.Relative(l.Folder)))
+		return l, refuse(noSource, i18n.Sprintf("there is no folder %s", l.Relative(l.Folder)))
 	} else if !info.IsDir() {
-		return l, refuse(NoSource, i18n.Sprintf("%s is a file; LOCK must be the folder of a package", l.Relative(l.Folder)))
+		return l, refuse(noSource, i18n.Sprintf("%s is a file; LOCK must be the folder of a package", l.Relative(l.Folder)))
 	} else if _, err := os.ReadDir(l.Folder); err != nil {
-		return l, refuse(NoSource, i18n.Sprintf("%s cannot be read", l.Relative(l.Folder)))
+		return l, refuse(noSource, i18n.Sprintf("%s cannot be read", l.Relative(l.Folder)))
 	}
 	return l, nil
 }

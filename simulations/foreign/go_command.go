@@ -96,7 +96,7 @@ func (env *buildEnv) compilerRefusal(output string) error {
 		return env.Relative(path)
 	}))
 	first, _, _ := strings.Cut(output, "\n")
-	return &Refusal{Sentence: first, Compiler: output, Cause: CompilerError}
+	return &Refusal{Sentence: first, Compiler: output, kind: compilerError}
 }
 
 // downloadRefusal returns a *Refusal if an error of the go command says that it could not download a required module.
@@ -106,7 +106,7 @@ func downloadRefusal(text string) error {
 	if cause == "" || strings.Contains(text, "cannot find module providing") {
 		return nil
 	}
-	return refuse(FailedDownload, i18n.Sprintf("Go cannot download a module; check the network and GOPROXY: %s", cause))
+	return refuse(downloadError, i18n.Sprintf("Go cannot download a module; check the network and GOPROXY: %s", cause))
 }
 
 var (

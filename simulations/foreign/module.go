@@ -45,7 +45,7 @@ func (env *buildEnv) writeModule(ctx context.Context, home string) error {
 		env.goVersion = string(line[1])
 	}
 	if version.Compare("go"+env.goVersion, runtime.Version()) > 0 {
-		return refuseWithout(ProgramAdapter, NewerGo, i18n.Sprintf("%s needs Go %s, but this is %s", env.culprit().Name(), env.goVersion, runtime.Version()))
+		return refuseWithout(ProgramAdapter, newerGo, i18n.Sprintf("%s needs Go %s, but this is %s", env.culprit().Name(), env.goVersion, runtime.Version()))
 	}
 	project, err := env.findWorkspace(ctx, home)
 	if err != nil {

@@ -53,7 +53,7 @@ func isPartOfClient(importPath string) bool {
 // refuseClient returns a *Refusal if the path is that of a Redis client that the simulation cannot replace.
 func refuseClient(culprit cause.Culprit, path string) error {
 	if name := otherClient(path); name != "" {
-		return refuseWithout(ProgramAdapter, OtherClient, i18n.Sprintf("%s uses %s instead of go-redis v9", culprit.Name(), name))
+		return refuseWithout(ProgramAdapter, wrongClient, i18n.Sprintf("%s uses %s instead of go-redis v9", culprit.Name(), name))
 	}
 	return nil
 }

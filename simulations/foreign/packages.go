@@ -189,20 +189,20 @@ func (env *buildEnv) checkRebuildable(p *listedPackage) error {
 		return env.compilerRefusal(p.Error.Err)
 	case p.Error != nil:
 		if isLock && strings.HasPrefix(p.Error.Err, "no Go files in ") {
-			return refuse(NoSource, i18n.Sprintf("%s has no Go files; LOCK must be the folder of the lock's package", name))
+			return refuse(noSource, i18n.Sprintf("%s has no Go files; LOCK must be the folder of the lock's package", name))
 		}
 		err := strings.TrimSpace(strings.ReplaceAll(p.Error.Err, env.Folder, env.Relative(env.Folder)))
 		if file, position, found := strings.Cut(p.Error.Pos, ":"); found {
 			return env.compilerRefusal(file + ":" + position + ": " + err)
 		}
-		return refuse(InvalidPackage, name+": "+strings.Split(err, "\n")[0])
+		return refuse(invalidPackage, name+": "+strings.Split(err, "\n")[0])
 	case env.obstacle(p) != "":
-		return refuseWithout(ProgramAdapter, NotRebuildable,
+		return refuseWithout(ProgramAdapter, notRebuildable,
 			i18n.Sprintf("%s uses %s, and cannot be built once for each process", name, env.obstacle(p)))
 	case len(p.GoFiles) == 0:
-		return refuse(NoSource, i18n.Sprintf("%s has no Go files except tests", name))
+		return refuse(noSource, i18n.Sprintf("%s has no Go files except tests", name))
 	case isLock && p.Name == "main":
-		return refuseWithout(ProgramAdapter, NotRebuildable, i18n.Sprintf("%s is a package main, which cannot be imported", name))
+		return refuseWithout(ProgramAdapter, notRebuildable, i18n.Sprintf("%s is a package main, which cannot be imported", name))
 	}
 	return nil
 }

@@ -99,18 +99,15 @@ func whyNoTick(pos position) string {
 		return i18n.Text("no process holds the lock, so no lease can end")
 	case pos.World.LeaseEnd == 0:
 		return i18n.Text("the lock has no TTL, so it never expires")
-	case pos.Expiries > 0:
-		return plural(pos.Expiries, i18n.Mark("the only expiry has been used"), i18n.Mark("all %d expiries have been used"))
 	}
-	return i18n.Text("no lease can expire in this game")
+	return i18n.Count(pos.Expiries, i18n.Mark("no lease can expire in this game"),
+		i18n.Mark("the only expiry has been used"), i18n.Mark("all %d expiries have been used"))
 }
 
 // whyNoFault returns why no fault is possible.
 func whyNoFault(pos position) string {
-	if pos.Faults > 0 {
-		return plural(pos.Faults, i18n.Mark("the only one has been used"), i18n.Mark("all %d have been used"))
-	}
-	return i18n.Text("no process can take a step with one")
+	return i18n.Count(pos.Faults, i18n.Mark("no process can take a step with one"),
+		i18n.Mark("the only one has been used"), i18n.Mark("all %d have been used"))
 }
 
 // listFaults lists the moves at which each fault is possible.
@@ -134,12 +131,6 @@ func (g *Game) listFaults(s state) string {
 	return i18n.Text("A fault happens at a move. Type both letters:") + "\n\n" + text
 }
 
-func countMoves(n int) string { return plural(n, i18n.Mark("1 move"), i18n.Mark("%d moves")) }
-
-// plural returns one if n is 1, and formats many with n if it is not. Both are from i18n.Mark.
-func plural(n int, one, many string) string {
-	if n == 1 {
-		return i18n.Lookup(one)
-	}
-	return fmt.Sprintf(i18n.Lookup(many), n)
+func countMoves(n int) string {
+	return i18n.Count(n, i18n.Mark("0 moves"), i18n.Mark("1 move"), i18n.Mark("%d moves"))
 }

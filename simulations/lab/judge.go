@@ -78,6 +78,8 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 			notice(i18n.Sprintf("%s in real time", f.Race))
 		case f.OnServer:
 			notice(i18n.Sprintf("%s on your server", f.Race))
+		case f.RuleName != "": // the names of rules have no translation
+			notice(fmt.Sprintf(i18n.TextIn("progress", "rule: %s"), f.RuleName))
 		default:
 			notice(f.Title())
 		}

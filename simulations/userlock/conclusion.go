@@ -129,8 +129,14 @@ func (f Finding) asViolation() Finding {
 func compareReplay(a, b Finding) int { return min(len(b.Replay()), 1) - min(len(a.Replay()), 1) }
 
 // Counts reports whether the result of a race can change the verdict. If not, the race breaks a promise that the
-// lock does not make.
-func (c *Conclusion) Counts(f Finding) bool { return f.Verdict != verdict.Broken || c.isViolation(f) }
+// lock does not make. For a broken rule, it is false only if the user has chosen the promises and the rule has not ended
+// its run, as by a panic; Violations has the rules that change the verdict.
+func (c *Conclusion) Counts(f Finding) bool {
+	if f.Verdict == verdict.Broken && f.RuleName != "" {
+		return !c.selected || f.Invariant == judge.Sound
+	}
+	return f.Verdict != verdict.Broken || c.isViolation(f)
+}
 
 // whyIncomplete returns why a check that could have found a violation has no result; "": all have one.
 func (c Conclusion) whyIncomplete() string {

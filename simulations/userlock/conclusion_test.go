@@ -131,6 +131,7 @@ func TestPolicyForRules(t *testing.T) {
 	} {
 		test.rule.Verdict, test.rule.RuleName, test.rule.Rule = verdict.Broken, "works", "It works."
 		c := Judged{Findings: append([]Finding{test.rule}, test.races...)}.Conclude(Lock{Bounds: explorer.Bounds{Check: test.check}})
+		require.Equal(t, test.check == nil, c.Counts(test.rule), name)
 		require.Equal(t, test.broken, c.Broken, name)
 	}
 }

@@ -17,7 +17,6 @@ const (
 	none      effect = iota
 	violation        // the verdict is BROKEN
 	missing          // the verdict is not judged, unless there is a violation
-	withdrawn        // the finding becomes one that is not judged
 )
 
 // policy is what "The result" in docs/judge-your-lock.md describes. Of the rows for the verdict of a finding, the first one
@@ -27,11 +26,6 @@ var policy = map[verdict.Verdict][]struct {
 	applies func(check) bool
 }{
 	verdict.Broken: {
-		// A lock may only be reacting to a feature that the embedded Redis lacks. Other runs notice that by themselves.
-		{withdrawn, func(k check) bool {
-			return k.lacks != "" && !k.OnServer && (k.Invariant == judge.Sound || k.Rule != "")
-		}},
-
 		// A rule counts only if it shows a panic or a second holder, and if the simulation can run the lock.
 		{none, func(k check) bool { return k.isRule() && !k.simulated() }},
 		{violation, func(k check) bool { return k.isRule() && k.panicsInValidUse() }},
@@ -82,9 +76,8 @@ var policy = map[verdict.Verdict][]struct {
 // check is a finding with all that policy needs to know.
 type check struct {
 	Finding
-	race  races.Race // zero if the finding is not about one
-	lock  Conclusion
-	lacks string // a feature that the lock has used and the embedded Redis lacks
+	race races.Race // zero if the finding is not about one
+	lock Conclusion
 }
 
 func (k check) effect() effect {
@@ -106,17 +99,24 @@ func (c Conclusion) isViolation(f Finding) bool { return c.effectOf(f) == violat
 
 // withdrawReactions withdraws what may only be the reaction of the lock to a feature that the embedded Redis lacks.
 func (o *outcome) withdrawReactions(feature string) {
-	isReaction := func(f Finding) bool { return check{Finding: f, lacks: feature}.effect() == withdrawn }
+	if feature == "" {
+		return
+	}
 	report := verdict.OfMissingFeature(feature)
-	if o.exit.crash() != "" && isReaction(Finding{Verdict: verdict.Broken, Invariant: judge.Sound, OnServer: o.Last().OnServer}) {
+	if o.exit.crash() != "" && !o.Last().OnServer {
 		o.exit = exit{cause: report.Cause, reason: report.Reason}
 	}
 	for i, f := range o.Findings {
-		if isReaction(f) {
+		if mayBeReaction(f) {
 			f.Message, f.Transcript, f.Admitted = "", "", false
 			o.Findings[i] = f.with(report)
 		}
 	}
+}
+
+// mayBeReaction reports whether a missing feature can explain a finding. Other runs notice that by themselves.
+func mayBeReaction(f Finding) bool {
+	return f.Verdict == verdict.Broken && !f.OnServer && (f.Invariant == judge.Sound || f.Rule != "")
 }
 
 func (k check) isRule() bool { return k.RuleName != "" }

@@ -35,7 +35,7 @@ type Judged struct {
 	Advice   string            // the likely mistake in an exercise
 	Printed  string            // by the lock; of an exercise, only in the last run
 
-	Cause cause.Cause // of Crash, or of Reason if there is no crash
+	Cause cause.Cause // of Crash, or of Reason if there is no crash; "": no decision depends on it
 	ended exit        // the source of Cause
 
 	// BoundToContext: the watchdog ends with the context that was passed to TryLock.

@@ -70,9 +70,11 @@ func Of(w *world.World) Report {
 		}
 	}
 	if r.Lacks != "" {
-		r.Verdict, r.Cause = NotJudged, cause.MissingFeature
-		r.Reason = i18n.Sprintf("%s is unknown to the embedded Redis", i18n.Lookup(r.Lacks))
-	} else if v := w.Broken(); v != nil {
+		missing := OfMissingFeature(r.Lacks)
+		missing.Trace = r.Trace
+		return missing
+	}
+	if v := w.Broken(); v != nil {
 		r.Verdict, r.Violation = Broken, *v
 	}
 	return r

@@ -1,5 +1,6 @@
 // Package workshop defines the exercises, and judges the code that readers write in them. Start with the list
-// in list.go. files.go reads and resets the files of an exercise, run.go judges them with package userlock,
+// in list.go, which adds those of package shopcheck.
+// files.go reads and resets the files of an exercise, run.go judges them with package userlock,
 // and missing_code.go and mistakes.go find common mistakes.
 //
 // Each exercise is a package that only its own test imports, so that the lab works while it does not compile.

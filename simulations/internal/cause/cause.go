@@ -20,10 +20,8 @@ func (c Cause) IsPanic() bool { return c == Panic || c == PanicUnacquired }
 
 // How a lock fails without any fault.
 const (
-	CannotAcquire     Cause = "cannot-acquire"
-	DoesNotRelease    Cause = "does-not-release"
-	UnlockHangs       Cause = "unlock-hangs"
-	SendsAfterRelease Cause = "sends-after-release"
+	CannotAcquire  Cause = "cannot-acquire"
+	DoesNotRelease Cause = "does-not-release"
 )
 
 // Why a lock cannot be simulated, although it may be correct.
@@ -51,8 +49,6 @@ const (
 
 // Why make judge has no result for a lock, or for a step.
 const (
-	NotBuilt       Cause = "not-built"
-	Killed         Cause = "killed"            // the system has ended the process
 	EndedElsewhere Cause = "ended-elsewhere"   // the process has ended, but not in the lock
 	RegistersTwice Cause = "registers-twice"   // each copy of the lock's package registers the same name in a shared one
 	Irreproducible Cause = "irreproducible"    // a repeated run has another result

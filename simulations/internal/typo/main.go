@@ -10,16 +10,16 @@ import (
 	"os"
 	"strings"
 
-	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/spelling"
 )
 
 func main() {
 	switch args := os.Args[1:]; {
 	case len(args) == 2 && args[0] == "target":
-		fmt.Println(commands.MeantGoal(args[1]))
+		fmt.Println(meantGoal(args[1]))
 	case len(args) == 3 && args[0] == "variable":
 		for _, typed := range strings.Fields(args[1]) {
-			if right := commands.NearestName(typed, strings.Fields(args[2])); right != "" {
+			if right := spelling.Nearest(typed, strings.Fields(args[2])); right != "" {
 				fmt.Println(typed + ":" + right)
 			}
 		}
