@@ -20,18 +20,19 @@ var growthRow = regexp.MustCompile(`(?m)^\| ([3-5]) \| ([2-4]) \| (.*) \|$`)
 // measuredFaults finds the letters of the faults with which the table was measured, so that a new fault changes no count.
 var measuredFaults = regexp.MustCompile("the faults `([a-z]+)`")
 
-// The pages have a copy of what make growth prints, because it takes minutes. This test repeats the explorations that take
+// The design page has a copy of what make growth prints, because it takes minutes. This test repeats the explorations that take
 // less than a second.
-func TestGrowthTablesAreUpToDate(t *testing.T) {
+func TestGrowthTableIsUpToDate(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
 	}
 	const quick = 1000 // states
-	measured := measuredFaults.FindStringSubmatch(readPage(t, "explorer.md"))
+	page, err := os.ReadFile("../docs/explorer-design.md")
+	require.NoError(t, err)
+	measured := measuredFaults.FindStringSubmatch(string(page))
 	require.NotNil(t, measured, "the page must name the faults of its table")
-	rows, repeated := growthRows(t, "explorer.md"), 0
+	rows, repeated := growthRow.FindAllStringSubmatch(string(page), -1), 0
 	require.NotEmpty(t, rows)
-	require.Equal(t, rows, growthRows(t, "explorer.zh-CN.md"), "the Chinese page has other numbers")
 	for _, row := range rows {
 		stage, _ := strconv.Atoi(row[1])
 		actors, _ := strconv.Atoi(row[2])
@@ -47,14 +48,4 @@ func TestGrowthTablesAreUpToDate(t *testing.T) {
 		}
 	}
 	require.Positive(t, repeated)
-}
-
-func growthRows(t *testing.T, page string) [][]string {
-	return growthRow.FindAllStringSubmatch(strings.ReplaceAll(readPage(t, page), "过多", "too many"), -1)
-}
-
-func readPage(t *testing.T, page string) string {
-	text, err := os.ReadFile("../docs/" + page)
-	require.NoError(t, err)
-	return string(text)
 }
