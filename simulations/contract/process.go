@@ -26,12 +26,15 @@ type process struct {
 func (rt *ruleTest) process() *process { return rt.processFor(rt.name) }
 
 // processFor starts a process that uses the lock with another name.
-func (rt *ruleTest) processFor(name string) *process {
+func (rt *ruleTest) processFor(name string) *process { return rt.processWith(rt.connect(), name) }
+
+// processWith starts a process that has this client.
+func (rt *ruleTest) processWith(client redis.UniversalClient, name string) *process {
 	subject := rt.subject
 	if subject.As != nil && rt.processes > 0 {
 		subject = subject.As(rt.processes)
 	}
-	p := &process{client: rt.connect(), letter: string(rune('A' + rt.processes)), transcript: rt.transcript}
+	p := &process{client: client, letter: string(rune('A' + rt.processes)), transcript: rt.transcript}
 	rt.processes++
 	p.Locker = subject.New(p.client, name)
 	rt.transcript.recordCommands(p.letter, p.client) // before the wire, so that it sees the faults

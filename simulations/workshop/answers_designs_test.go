@@ -77,7 +77,7 @@ var otherDesigns = []answer{
 		})
 		deleted = del.Val()`}}},
 
-	{exercise: 4, name: "BLPOP", edits: []edit{
+	{exercise: 4, name: "BLPOP with a short timeout", breaks: "the rules of step 2", advice: polls, edits: []edit{
 		{`		select {
 		case <-time.After(max(left, time.Millisecond)):
 		case <-ctx.Done():
@@ -101,7 +101,7 @@ var otherDesigns = []answer{
 }
 `}},
 	},
-	{exercise: 4, name: "EXISTS before each attempt", edits: []edit{{waitLoop, `	for {
+	{exercise: 4, name: "EXISTS before each attempt", breaks: "the rules of step 2", advice: polls, edits: []edit{{waitLoop, `	for {
 		if n, err := l.client.Exists(ctx, key(l.name)).Result(); err != nil {
 			return err
 		} else if n == 0 {
@@ -116,7 +116,7 @@ var otherDesigns = []answer{
 		}
 	}
 `}}},
-	{exercise: 4, name: "pauses that double without a limit", breaks: "holder-crash", edits: []edit{{waitLoop, `	for delay := 50 * time.Millisecond; ; delay *= 2 {
+	{exercise: 4, name: "pauses that double without a limit", breaks: "handoff", edits: []edit{{waitLoop, `	for delay := 50 * time.Millisecond; ; delay *= 2 {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
 			return err
 		}
@@ -127,14 +127,10 @@ var otherDesigns = []answer{
 		}
 	}
 `}}},
-	{exercise: 4, name: "a message before the release", breaks: "every interleaving of 2 processes, no expiry, up to 1 pause", edits: []edit{
-		{"error {\n\tfor {\n", `error {
-	hint 0
-	for {
-`},
-		{"\t\tcase <-time.After(max", "\t\thint 1\n\t\tcase <-time.After(max"},
+	{exercise: 4, name: "a message before the release", breaks: "the rules of step 1", edits: []edit{
+		{lockHead + waitLoop + "}\n", "hint 0"}, {lockHead, lockHead + fields},
 		{"\tdeleted, err := l.release", "\tl.client.Publish(ctx, key(l.name)+\":free\", \"\")\n\tdeleted, err := l.release"}}},
-	{exercise: 4, name: "fifty attempts", breaks: "holder-crash", edits: []edit{{waitLoop, `	for range 50 {
+	{exercise: 4, name: "fifty attempts", breaks: "the rules of step 1", edits: []edit{{waitLoop, `	for range 50 {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
 			return err
 		}
@@ -142,7 +138,7 @@ var otherDesigns = []answer{
 	}
 	return context.DeadlineExceeded
 `}}},
-	{exercise: 4, name: "a goroutine that ends soon after the wait", edits: []edit{{waitLoop, waitInGoroutine}}},
+	{exercise: 4, name: "a goroutine that ends soon after the wait", breaks: "the rules of step 2", advice: polls, edits: []edit{{waitLoop, waitInGoroutine}}},
 	{exercise: 4, name: "a goroutine that continues after the wait", breaks: "the contract", edits: []edit{{waitLoop,
 		strings.Replace(waitInGoroutine, "TryLock(ctx", "TryLock(context.WithoutCancel(ctx)", 1)}}},
 
@@ -165,7 +161,6 @@ var otherDesigns = []answer{
 }
 
 // Unlock deletes the key`})},
-	{exercise: 5, name: "no method Context", breaks: "every interleaving of 2 processes, up to 1 expiry, no fault", advice: "no method Context", edits: append(slices.Clone(watchdog), edit{"func (l *Lock) Context()", "func (l *Lock) Ctx()"})},
 	{exercise: 5, name: "an Unlock that does not report the loss", breaks: "the rules of step 3", rule: "Unlock returns ErrLost", edits: append(slices.Clone(watchdog),
 		edit{"errors.Join(ErrNotHeld, lost)", "ErrNotHeld"})},
 }

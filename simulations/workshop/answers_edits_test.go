@@ -169,7 +169,8 @@ const waitLoop = `	for {
 		if err != nil {
 			return err
 		}
-		// TODO: wake up when the lock is released, and not only when its lease ends.
+		// TODO step 1: notice a release, and not only the end of the lease.
+		// TODO step 2: let Unlock wake the waiter.
 		select {
 		case <-time.After(max(left, time.Millisecond)):
 		case <-ctx.Done():

@@ -1,5 +1,8 @@
 package workshop
 
+// fields declares the names with which the hints refer to the fields of a starter.
+const fields = "client, name := l.client, l.name\n"
+
 // hinted has the answers of a reader who follows the third hint of exercises 1 to 3.
 var hinted = []answer{
 	{exercise: 1, name: "the third hint", edits: []edit{
@@ -11,15 +14,12 @@ var hinted = []answer{
 	return l.client.Do(ctx, "PEXPIRE", key(l.name), ttl.Milliseconds()).Bool()`, "hint 0"},
 	}},
 	{exercise: 2, name: "the third hint", edits: []edit{
-		{"acquire(\n\tctx context.Context", "acquire(\n\tctx context.Context, token string"},
-		{"release(ctx context.Context", "release(ctx context.Context, token string"},
 		importing("crypto/rand", "errors"),
-		{`return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()`, "hint 0"},
-		{"taken, err := l.acquire(ctx, ttl)", "hint 1"},
-		{"return l.client.Del(", "hint 2\nreturn l.client.Del("},
+		{"taken, err := l.acquire(ctx, ttl)", fields + "hint 0"},
+		{"// New returns", "hint 1\n// New returns"},
 		ownToken, ownField, ownNoField, ownReset,
 		{"l.held = true", "l.token = token"},
-		{"l.release(ctx)", "l.release(ctx, l.token)"},
+		{"l.release(ctx)", "deleteIfOurs(ctx, l.client, l.name, l.token)"},
 	}},
 	{exercise: 3, name: "the third hint", edits: []edit{
 		{"new unlock.lua", "hint 0"},
@@ -33,7 +33,7 @@ var hinted = []answer{
 	if err != nil || owner != token {
 		return 0, err
 	}
-	return l.client.Del(ctx, key(l.name)).Result()`, "hint 2"},
+	return l.client.Del(ctx, key(l.name)).Result()`, fields + "hint 2return deleted, err"},
 	}},
 }
 

@@ -107,9 +107,7 @@ var answers = []answer{
 	}},
 
 	{exercise: 4, name: "the third hint of 4", edits: []edit{
-		{"error {\n\tfor {\n", "error {\n\thint 0\n\tfor {\n"},
-		{"\t\tcase <-time.After(max", "\t\thint 1\n\t\tcase <-time.After(max"},
-		{"\treturn nil\n}\n", "hint 2\n}\n"},
+		{lockHead + waitLoop + "}\n", "hint 0"}, {lockHead, lockHead + fields}, {"\treturn nil\n}\n", fields + "hint 2}\n"},
 	}},
 	{exercise: 4, name: "a subscription that is never closed", crash: "The lock leaves a subscription open, created at lock.go:", edits: []edit{
 		{"error {\n\tfor {\n", "error {\n\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\tevents := wake.ChannelWithSubscriptions()\n\tfor {\n"},
@@ -119,7 +117,7 @@ var answers = []answer{
 	{exercise: 4, name: "a key for waiters that remains", breaks: "the contract", edits: []edit{
 		{"\treturn nil\n}\n", "\treturn l.client.RPush(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
-	{exercise: 4, name: "an attempt every 400ms", edits: []edit{attemptEvery("400*time.Millisecond")}},
+	{exercise: 4, name: "an attempt every 400ms", breaks: "the rules of step 2", advice: polls, edits: []edit{attemptEvery("400*time.Millisecond")}},
 	{exercise: 4, name: "a subscription that is read later", breaks: "every interleaving of 2 processes, no expiry, up to 1 delay", edits: []edit{
 		{"error {\n\tfor {\n", "error {\n\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\tdefer wake.Close()\n\tfor {\n"},
 		{"\t\tcase <-time.After(max", "\t\tcase <-wake.Channel():\n\t\tcase <-time.After(max"},
@@ -135,7 +133,7 @@ var answers = []answer{
 		{"\t\tselect {\n", "\t\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\t\tdefer wake.Close()\n\t\tselect {\n\t\tcase <-wake.Channel():\n"},
 		{"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
-	{exercise: 4, name: "a waiter that deletes the key", breaks: "holder-crash", edits: []edit{
+	{exercise: 4, name: "a waiter that deletes the key", breaks: "the rules of step 1", edits: []edit{
 		{"error {\n\tfor {\n", "error {\n\tfor since := time.Now(); ; {\n\t\tif time.Since(since) > 5*time.Second {\n\t\t\tl.client.Del(ctx, key(l.name))\n\t\t}\n"},
 		attemptEvery("100*time.Millisecond"),
 	}},
@@ -143,7 +141,7 @@ var answers = []answer{
 	{exercise: 4, name: "attempts without a pause", crash: "The lock does not return from stage4_blocking/exercise/lock.go:", edits: []edit{
 		{"case <-time.After(max(left, time.Millisecond)):\n", "case <-time.After(0 * left):\n"},
 	}},
-	{exercise: 4, name: "a short sleep that cannot be cancelled", edits: []edit{
+	{exercise: 4, name: "a short sleep that cannot be cancelled", breaks: "the rules of step 2", advice: polls, edits: []edit{
 		{"\t\tselect {\n\t\tcase <-time.After(max(left, time.Millisecond)):\n\t\tcase <-ctx.Done():\n\t\t\treturn ctx.Err()\n\t\t}\n", "\t\ttime.Sleep(min(left, 100*time.Millisecond))\n"},
 	}},
 

@@ -26,10 +26,16 @@ const (
 )
 
 var (
-	extendScript  = edit{"var unlock = ", "var extend = redis.NewScript(`if redis.call('GET', KEYS[1]) == ARGV[1] then\nhint 0end return 0`)\nvar unlock = "}
+	extendScript  = edit{"var unlock = ", "var extend = redis.NewScript(`if redis.call('GET', KEYS[1]) == ARGV[1] then\nreturn redis.call('PEXPIRE', KEYS[1], ARGV[2]) end return 0`)\nvar unlock = "}
 	firstStep     = []edit{extendScript, {renewTodo, renewLoop}}
 	stopsAndWaits = edit{stopTodo, "w.cancel(ErrNotHeld)\n<-w.done\n"}
 	wakesAtStop   = edit{"time.Sleep(ttl / 3)", "select {\ncase <-time.After(ttl / 3):\ncase <-w.ctx.Done():\nreturn\n}"}
+
+	thirdHintOf5 = []edit{
+		{"var unlock = ", "hint 0\nvar unlock = "},
+		{renewTodo, "keepAlive(w.ctx, w.cancel, l.client, l.name, token, ttl, sent)\n"},
+		{stopTodo + "\treturn nil\n", "held, end, done := w.ctx, w.cancel, w.done\nhint 2return lost\n"},
+	}
 )
 
 // stepByStep has the answers of a reader who does what each step of exercise 5 asks, and no more.
@@ -43,9 +49,9 @@ var stepByStep = []answer{
 	{exercise: 5, name: "steps 1 and 2", breaks: "the rules of step 3", edits: append(slices.Clone(firstStep), wakesAtStop, stopsAndWaits)},
 	{
 		exercise: 5, name: "a Duration as the new TTL", breaks: "the rules of step 1", advice: "nanoseconds",
-		edits: []edit{extendScript, {renewTodo, "hint 1"}, {stopTodo + "\treturn nil\n", "hint 2"}, {"token, ttl.Milliseconds()", "token, ttl"}},
+		edits: append(slices.Clone(thirdHintOf5), edit{"token, ttl.Milliseconds()", "token, ttl"}),
 	},
-	{exercise: 5, name: "the third hint of 5", edits: []edit{extendScript, {renewTodo, "hint 1"}, {stopTodo + "\treturn nil\n", "hint 2"}}},
+	{exercise: 5, name: "the third hint of 5", edits: thirdHintOf5},
 }
 
 // waitingUnlock returns an answer with a correct stop, and a renew that does not notice it between two renewals.
@@ -53,24 +59,6 @@ func waitingUnlock(name string, edits ...edit) answer {
 	return answer{
 		exercise: 5, name: "Unlock waits for " + name, edits: slices.Concat(firstStep, []edit{stopsAndWaits}, edits),
 		breaks: "the rules of step 2", story: "Unlock between two renewals", advice: "wait in a select",
-	}
-}
-
-// The rules of the steps need the method Context.
-func TestNoStepHoldsWithoutContext(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
-	renamed := edit{"(l *Lock) Context()", "(l *Lock) Ctx()"}
-	for _, edits := range [][]edit{{renamed}, {renamed, wakesAtStop, stopsAndWaits}} {
-		files := answer{exercise: 5, edits: slices.Concat(firstStep, edits)}.files(t)
-		judged, err := Exercises()[4].Run(t.Context(), root, Request{Files: files})
-		require.NoError(t, err)
-		require.False(t, judged.Done())
-		require.Contains(t, judged.Advice, "no method Context")
-		for _, f := range judged.Findings {
-			require.NotContains(t, f.Step, "the rules of step")
-		}
 	}
 }
 

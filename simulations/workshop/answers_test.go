@@ -24,6 +24,7 @@ type answer struct {
 	name     string
 	edits    []edit
 	released bool // the edits apply to the starter in testdata/released_starters
+	own      bool // the edits apply to testdata/own_lock.go.txt, which solves exercise 3 with other names than the starters
 
 	breaks   string // the step at which it ends
 	rule     string // part of the rule that it breaks there
@@ -45,7 +46,7 @@ func TestAnswers(t *testing.T) {
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	all = slices.Concat(all, hinted, mistaken, stepByStep)
+	all = slices.Concat(all, hinted, mistaken, stepByStep, waiters, carried)
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {
@@ -106,6 +107,10 @@ func (a answer) files(t *testing.T) userlock.Files {
 	require.NoError(t, err)
 	if a.released {
 		files["lock.go"], err = os.ReadFile(fmt.Sprintf("testdata/released_starters/exercise%d.go.txt", a.exercise))
+		require.NoError(t, err)
+	}
+	if a.own {
+		files["lock.go"], err = os.ReadFile("testdata/own_lock.go.txt")
 		require.NoError(t, err)
 	}
 	hints, err := e.Hints(root)

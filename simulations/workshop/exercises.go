@@ -1,7 +1,8 @@
 // Package workshop defines the exercises, and judges the code that readers write in them. Start with the list
 // in list.go, which adds those of package shopcheck.
 // files.go reads and resets the files of an exercise, run.go judges them with package userlock,
-// and missing_code.go and mistakes.go find common mistakes.
+// declarations.go and methods.go check them before they are built, and missing_code.go, mistakes.go and
+// shipped_scripts.go find common mistakes.
 //
 // Each exercise is a package that only its own test imports, so that the lab works while it does not compile.
 //
@@ -35,6 +36,7 @@ type Exercise struct {
 	Orders  []explorer.Bounds // explorations, after the races
 	Next    string            // the command to type after the exercise
 	Steps   []Step            // into which a long exercise is divided
+	methods []method          // that the lock needs besides TryLock and Unlock
 
 	Heading  string // of the part of the course that begins with this exercise
 	Mistake  string // of the starter, for the table of that part

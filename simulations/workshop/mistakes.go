@@ -26,8 +26,11 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
 	case f.Cause == cause.SendsDuration:
 		return i18n.Text("go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds().")
+	case f.Cause == cause.Polls:
+		return i18n.Text("Step 1 is done. Step 2 adds that a waiter does not poll: it sleeps until Unlock wakes it, " +
+			"for example with Pub/Sub, or until the lease ends.")
 	case f.Cause == cause.SlowUnlock:
-		return i18n.Text("Unlock waits until renew has returned, and renew still waits for its next renewal. " +
+		return i18n.Text("Unlock waits for the watchdog, which still waits for its next renewal. " +
 			"A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done.")
 	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0.")

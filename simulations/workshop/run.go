@@ -5,13 +5,15 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/cause"
-	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 )
 
@@ -45,6 +47,9 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 		}
 	}
 	request.Files = files
+	if refusal, refused := e.refuse(request); refused {
+		return refusal, nil
+	}
 	lock := e.Lock(request)
 	judged, err := lock.Run(ctx, root, nil)
 	if err != nil || judged.Compiler != "" {
@@ -59,10 +64,25 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 	if busy := judged.Last().Cause == cause.Busy; busy || judged.Crash != "" {
 		judged.Advice = e.missingUnlock(files, busy)
 	}
-	if (judged.Last().Invariant == judge.Told || e.skippedSteps(judged)) && !hasContext(files) {
-		judged.Advice = i18n.Text("The lock has no method Context() context.Context, so it cannot report the loss.")
-	}
+	judged.Advice = strings.TrimSpace(e.shippedScript(root, files) + "\n\n" + judged.Advice)
 	return judged, nil
+}
+
+// refuse returns the result for files that are not worth building: they declare a name twice, or lack a method. Without
+// that method, the judge would apply the rules for another kind of lock. A single race can run without it.
+func (e Exercise) refuse(request Request) (refusal userlock.Judged, refused bool) {
+	code, valid := parse(request.Files)
+	if !valid {
+		return refusal, false
+	}
+	if sentence := e.clash(code); sentence != "" {
+		return userlock.Judged{Cause: cause.NameClash, Compiler: strings.TrimSpace(drawing.Fill(markdown.Width-2, sentence))}, true
+	}
+	if request.Race+request.Schedule != "" {
+		return refusal, false
+	}
+	reason, advice := code.missingMethod(e.methods)
+	return userlock.Judged{Cause: cause.MissingMethod, Reason: reason, Advice: advice, Files: request.Files}, reason != ""
 }
 
 // Lock returns the lock that Run builds and judges.
@@ -107,12 +127,6 @@ func (e Exercise) checklist() *userlock.Checklist {
 
 // rulesOfStep returns the name of the check that has the rules of a step. The first step is 1.
 func rulesOfStep(n int) string { return fmt.Sprint("the rules of step ", n) }
-
-// skippedSteps reports whether the judge has gone past the race of the exercise without checking the rules of its steps.
-func (e Exercise) skippedSteps(j userlock.Judged) bool {
-	race := slices.IndexFunc(j.Findings, func(f userlock.Finding) bool { return f.Race == e.Race })
-	return e.Steps != nil && race >= 0 && race+1 < len(j.Findings) && j.Findings[race+1].Group != 1
-}
 
 // isRule reports whether a name is a rule of the contract, and not a race.
 func isRule(name string) bool {

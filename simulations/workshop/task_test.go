@@ -30,21 +30,21 @@ var statedBy = map[string]string{
 	"invalid arguments": "checks and errors", "unlock without lock": "checks and errors", "lock twice": "checks and errors",
 	"a shared lock": "checks and errors", "busy": "checks and errors", "many goroutines": "checks and errors",
 	"many goroutines that unlock": "checks and errors", "unlock with an ended context": "checks and errors",
-	"context: not held": "ErrNotHeld",
+	"context: not held": "While no lock is held",
 
 	"wait: time limit":                         "When ctx ends",
 	"wait: cancelled":                          "When ctx ends",
 	"wait: errors of the context":              "the error of ctx",
 	"wait: crashed holder":                     "If the holder crashes",
-	"wait: unlock after the context has ended": "Unlock works even after",
+	"wait: unlock after the context has ended": "even if its ctx has ended",
 
 	"context: alive while held":            "Every third of the TTL",
-	"context: independent of the wait":     "Every third of the TTL",
-	"context: while held":                  "end the context",
+	"context: independent of the wait":     "has the values of the ctx",
+	"context: while held":                  "ends the context",
 	"context: ends at unlock":              "No renewal may follow",
 	"context: the key was deleted":         "finds no key",
 	"context: acquired by another process": "or another token",
-	"context: Redis cannot be reached":     "timeLeft runs out",
+	"context: Redis cannot be reached":     "99 percent of the TTL",
 	"context: one failed renewal":          "try again",
 }
 

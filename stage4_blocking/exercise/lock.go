@@ -1,14 +1,19 @@
 // Exercise 4: wake a waiter on release.
 //
-// The new method Lock waits until the holder's lease has ended. But most holders unlock long
-// before that. Change Lock so that a waiter acquires the lock within half a second of Unlock.
+// The method `Lock(ctx context.Context, ttl time.Duration) error` waits until it has acquired the
+// lock for ttl. Make it work in two steps.
 //
-//  1. A waiter does not miss a release, even if it is paused between any two commands.
-//  2. If the holder crashes, a waiter acquires the lock when the lease ends.
-//  3. When ctx ends, Lock returns the error of ctx, and does not acquire the lock later. Unlock
-//     works even after that.
-//  4. No goroutine and no subscription remains after Lock.
-//  5. The rules of exercise 3 still apply, but you may use more keys if they have a TTL.
+//  1. Be prompt. A waiter acquires the lock within half a second of Unlock, however long it has
+//     waited. If the holder crashes, a waiter acquires the lock when the lease ends.
+//  2. Do not poll. A waiter sends at most 12 commands in a wait of 9s. It does not miss a release,
+//     even if it is paused between any two commands.
+//
+// In both steps:
+//
+//   - When ctx ends, Lock returns the error of ctx, and does not acquire the lock later.
+//   - Unlike before, Unlock releases the lock even if its ctx has ended.
+//   - No goroutine and no subscription remains after Lock.
+//   - The other rules of exercise 3 still apply, but you may use more keys if they have a TTL.
 package exercise
 
 import (
@@ -97,7 +102,8 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 		if err != nil {
 			return err
 		}
-		// TODO: wake up when the lock is released, and not only when its lease ends.
+		// TODO step 1: notice a release, and not only the end of the lease.
+		// TODO step 2: let Unlock wake the waiter.
 		select {
 		case <-time.After(max(left, time.Millisecond)):
 		case <-ctx.Done():

@@ -1,18 +1,18 @@
 // Exercise 5: renew the lease, and report its loss.
 //
-// The work can take longer than the lease. Complete the watchdog in three steps. The rest of the
-// file keeps the rules of exercises 3 and 4.
+// The work can take longer than the lease, so a goroutine must renew it: the watchdog. The method
+// `Context() context.Context` returns the context for the work. While no lock is held, it has ended
+// with cause ErrNotHeld. The rules of exercises 3 and 4 still apply, but Lock may poll.
 //
 //  1. Renew. Every third of the TTL, set the TTL of the key again, but only if the key still has
-//     our token. Return when a renewal fails.
-//  2. Stop. In stop, end the context of the watchdog with cause ErrNotHeld, and wait until renew
-//     has returned. No renewal may follow.
-//  3. Report the loss. End the context with cause ErrLost if a renewal finds no key or another
-//     token, or when timeLeft runs out, even while a command hangs. After an error of Redis, now
-//     try again at the next third. If the lock was lost, stop returns ErrLost.
-//
-// Stage 5 adds to this: it wakes one waiter instead of polling, returns at the deadline even while
-// a command hangs, and recovers from a lost reply.
+//     our token. Context has the values of the ctx that acquired the lock, but neither it nor the
+//     watchdog ends with that ctx.
+//  2. Stop. Unlock first ends the context with cause ErrNotHeld, and waits for the watchdog, which
+//     returns at once. No renewal may follow.
+//  3. Report the loss. End the context with your own error ErrLost as its cause if a renewal finds
+//     no key or another token, or when 99 percent of the TTL has passed since the last successful
+//     SET or renewal was sent, even while a command hangs. After an error of Redis, try again at
+//     the next third. After a loss, Unlock returns ErrLost, joined with any other error.
 package exercise
 
 import (

@@ -56,10 +56,17 @@ const (
 	RunsInRealTime Cause = "runs-in-real-time" // another step has the result of the race
 )
 
+// Why an exercise is not built.
+const (
+	NameClash     Cause = "name-clash"     // a name is declared twice
+	MissingMethod Cause = "missing-method" // a method that the task asks for is missing, or has another signature
+)
+
 // What the test of a broken rule has observed.
 const (
 	Busy             Cause = "busy"               // a call has returned ErrBusy, and the rule expects another result
 	SlowUnlock       Cause = "slow-unlock"        // Unlock waits for the next renewal
+	Polls            Cause = "polls"              // a waiter sends too many commands
 	SendsDuration    Cause = "sends-duration"     // an argument of a command is a time.Duration
 	ScriptReturnsNil Cause = "script-returns-nil" // a call has returned redis.Nil, which was the reply of a script
 	ReturnsNil       Cause = "returns-nil"        // a call has returned redis.Nil

@@ -1,0 +1,120 @@
+package workshop
+
+import "slices"
+
+const (
+	lockHead = "func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {\n"
+	polls    = "Step 1 is done"
+)
+
+// waiters has answers to exercise 4 on both sides of the limits of its two steps.
+var waiters = []answer{
+	pausing("pauses of 450ms", "the rules of step 2", "450 * time.Millisecond"),
+	pausing("pauses that double up to 400ms", "the rules of step 2", "min(10*time.Millisecond<<min(n, 9), 400*time.Millisecond)"),
+	pausing("pauses that double up to 640ms", "the rules of step 1", "10 * time.Millisecond << min(n, 6)"),
+	pausing("pauses that grow slowly", "the rules of step 1", "time.Duration(n+1) * 15 * time.Millisecond"),
+	pausing("pauses of 550ms", "the rules of step 1", "550 * time.Millisecond"),
+	pausing("a pause of 9s", "handoff", "9 * time.Second"),
+	{exercise: 4, name: "polling behind a PING", breaks: "the rules of step 2", advice: polls, edits: []edit{{waitLoop, `
+	for {
+		pipeline := l.client.Pipeline()
+		pipeline.Ping(ctx)
+		exists := pipeline.Exists(ctx, key(l.name))
+		if _, err := pipeline.Exec(ctx); err != nil {
+			return err
+		}
+		if exists.Val() == 0 {
+			if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
+				return err
+			}
+		}
+		time.Sleep(50 * time.Millisecond)
+	}
+`}}},
+	{exercise: 4, name: "BLPOP until the release", edits: []edit{
+		{"\t\tselect {\n\t\tcase <-time.After(max(left, time.Millisecond)):\n\t\tcase <-ctx.Done():\n\t\t\treturn ctx.Err()\n\t\t}\n", `
+		own, popped := key(l.name)+":"+rand.Text(), make(chan error, 1)
+		go func() { popped <- l.client.BLPop(context.WithoutCancel(ctx), max(left, time.Second), own, key(l.name)+":free").Err() }()
+		select {
+		case <-popped:
+			continue
+		case <-time.After(max(left, time.Millisecond)):
+		case <-ctx.Done():
+		}
+		if err := l.push(context.WithoutCancel(ctx), own); err != nil { // ends the BLPOP
+			return err
+		}
+		<-popped
+`},
+		{"\treturn nil\n}\n", `	return l.push(ctx, key(l.name)+":free")
+}
+
+func (l *Lock) push(ctx context.Context, list string) error {
+	return l.client.Eval(ctx, "redis.call('RPUSH', KEYS[1], '') return redis.call('PEXPIRE', KEYS[1], 60000)", []string{list}).Err()
+}
+`},
+	}},
+}
+
+// pausing returns an answer that polls with this pause after attempt n.
+func pausing(name, breaks, pause string) answer {
+	a := answer{exercise: 4, name: name, breaks: breaks, edits: []edit{
+		{"error {\n\tfor {\n", "error {\n\tfor n := 0; ; n++ {\n"}, attemptEvery(pause),
+	}}
+	if breaks == "the rules of step 2" {
+		a.advice = polls
+	}
+	return a
+}
+
+const (
+	ownFields = "client, name := l.server, l.what\n"
+	checksCtx = "\tif err := checkContext(ctx); err != nil {\n\t\treturn err\n\t}\n"
+)
+
+var (
+	ownPolling = []edit{{"func New(", lockHead + `for {
+		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
+			return err
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+}
+
+func New(`}}
+	ignoresEndedContext = []edit{{checksCtx, "ctx = context.WithoutCancel(ctx)\n"}}
+
+	// ownWatchdog does what the hints of exercise 5 say.
+	ownWatchdog = []edit{
+		importing("errors"),
+		{"type Lock struct {\n", "var ErrLost = errors.New(\"lock: lost\")\n\nhint 0\ntype Lock struct {\nheld context.Context\nend context.CancelCauseFunc\ndone chan struct{}\n"},
+		{"id := rand.Text()", "id, sent := rand.Text(), time.Now()"},
+		{"\t\tl.id = id\n", ownFields + "token := id\nhint 1l.id, l.held, l.end, l.done = id, held, end, done\n"},
+		{"\tgone, err :=", "held, end, done := l.held, l.end, l.done\nhint 2gone, err :="},
+		{"err // still held", "errors.Join(err, lost)"},
+		{"ErrNotHeld // gone\n\t}\n\treturn nil\n}\n", `errors.Join(ErrNotHeld, lost)
+	}
+	return lost
+}
+
+func (l *Lock) Context() context.Context {
+	if l.held != nil {
+		return l.held
+	}
+	ctx, end := context.WithCancelCause(context.Background())
+	end(ErrNotHeld)
+	return ctx
+}
+`},
+	}
+)
+
+// carried has the answers of a reader who arrives with their own lock, and follows the hints.
+var carried = []answer{
+	{exercise: 4, own: true, name: "own lock, with the old rule for Unlock", breaks: "the contract", rule: "Unlock works even if", edits: ownPolling},
+	{exercise: 4, own: true, name: "own lock, step 1", breaks: "the rules of step 2", advice: polls, edits: slices.Concat(ownPolling, ignoresEndedContext)},
+	{exercise: 4, own: true, name: "own lock, the third hint", edits: []edit{
+		{checksCtx, "hint 1"}, {"\treturn nil\n}\n", ownFields + "hint 2}\n\nhint 0"}, {lockHead, lockHead + ownFields},
+	}},
+	{exercise: 5, own: true, name: "own lock that polls, the third hint", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog)},
+}
