@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/userlock"
@@ -74,6 +75,9 @@ func (l *Lab) checkGivenFiles(e workshop.Exercise, starter userlock.Files) error
 		return err
 	}
 	for _, name := range e.Given {
+		if filepath.Ext(name) == ".lua" && !e.Untouched(l.Root, current) { // a reader's lock may bring its own script
+			continue
+		}
 		if !bytes.Equal(current[name], starter[name]) {
 			return fmt.Errorf("%s/%s differs from that of %s", e.Folder, name, e.From)
 		}
