@@ -34,12 +34,12 @@ var lessons = []struct {
 	{
 		"gc-pause", i18n.Mark("Process A deletes the lock of process B, because its check and its DEL are two commands."),
 		"stage2_owner_token", "stage3_lua",
-		i18n.Mark("A is paused between the two lines. Its lease ends, and B acquires the lock. Then A deletes it."),
+		i18n.Mark("A is paused between GET and DEL. Its lease ends, and B acquires the lock. Then A deletes it."),
 		i18n.Mark("One script compares and deletes, so nothing can happen in between. B keeps its lock."),
 	}, {
 		"crash-before-expire", i18n.Mark("A lock stays forever, because its holder crashes before it sets the lease."),
 		"article2/setnx-expire", "stage1_setnx",
-		i18n.Mark("A crashes between the two lines that acquire the lock. No process can acquire it again."),
+		i18n.Mark("A crashes between SETNX and EXPIRE. No process can acquire it again."),
 		i18n.Mark("One command acquires the lock and sets its lease. After the crash, the lock ends by itself."),
 	}, {
 		"misdelete", i18n.Mark("A deletes the lock of B, because it does not check who owns the key."),

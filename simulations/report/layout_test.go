@@ -1,9 +1,14 @@
 package report_test
 
 import (
+	"net/url"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/report"
 )
 
 // A number would look like a stage.
@@ -69,5 +74,44 @@ func TestViolationIsRevealedOnAPhone(t *testing.T) {
 		return top < 0 || bottom > button.parentElement.getBoundingClientRect().top;
 	}).map(run => run.element.id)`)
 	require.Empty(t, hidden)
+	require.Empty(t, c.console)
+}
+
+// readOutOfSight returns the parts of the first screen that are missing, or not completely above the controls.
+const readOutOfSight = `(() => {
+	const run = currentView().shown[0], limit = Math.min(innerHeight, byID('controls').getBoundingClientRect().top);
+	const parts = { about: byID('about'), verdict: run.element.querySelector('h2'), violation: run.steps.at(-1).group.querySelector('.r') };
+	return Object.keys(parts).filter(name => {
+		const { top, bottom, height } = parts[name].getBoundingClientRect();
+		return height === 0 || top < 0 || bottom > limit;
+	});
+})()`
+
+// On a laptop, the start page and each highlight show the link to the course and the violation without scrolling.
+func TestFirstScreenOnALaptop(t *testing.T) {
+	c := startChromium(t)
+	c.call("Emulation.setDeviceMetricsOverride", object{"width": 1280, "height": 800, "deviceScaleFactor": 1, "mobile": false}, nil)
+	pages := map[string]report.Page{"en": completePage(t)}
+	defer i18n.Use("")
+	i18n.Use("zh")
+	pages["zh"] = report.Lab(t)
+	for language, readme := range map[string]string{"en": "README.md", "zh": "README.zh-CN.md"} {
+		i18n.Use(language)
+		page := pages[language]
+		file := write(t, page)
+		c.open(file, "")
+		require.Empty(t, run[[]string](c, readOutOfSight), language)
+		for _, h := range page.Highlights {
+			c.visit(h.Address())
+			require.Zero(t, run[float64](c, `scrollY`))
+			require.Empty(t, run[[]string](c, readOutOfSight), "%s: %s", language, h.Address())
+		}
+
+		// make report writes the page into a folder beside the README.
+		course, err := url.Parse(run[string](c, `byID('about').querySelector('a').href`))
+		require.NoError(t, err)
+		require.Equal(t, filepath.Join(file, "..", "..", readme), filepath.FromSlash(course.Path))
+		require.FileExists(t, filepath.Join("..", "..", readme))
+	}
 	require.Empty(t, c.console)
 }
