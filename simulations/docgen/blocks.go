@@ -19,6 +19,7 @@ func (g *Generator) blocks() map[string]Block {
 	return map[string]Block{
 		// Runs. The arguments are a race and one or more locks.
 		"race":         {Args: 2, Write: g.race},
+		"picture":      {Args: 2, Write: g.sideBySide},
 		"timeline":     {Args: 2, Write: g.timeline},
 		"side-by-side": {Args: 3, More: true, Write: g.sideBySide},
 		"broken-races": {Args: 2, Write: g.brokenRaces},

@@ -3,6 +3,8 @@ package docgen
 import (
 	"crypto/rand"
 	"errors"
+	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/shop"
 )
 
 const handoutScript = `local visits = redis.call('GET', KEYS[1])
@@ -26,6 +29,21 @@ func TestHandoutShowsTheTestedScript(t *testing.T) {
 	for _, page := range []string{"handout.md", "handout.zh-CN.md"} {
 		text := strings.ReplaceAll(readDocument(t, "simulations/docs/"+page), "\r\n", "\n")
 		require.Contains(t, text, "```lua\n"+handoutScript+"```")
+	}
+}
+
+// shopCall matches a call of the shop's database. Its groups are the method and the arguments.
+var shopCall = regexp.MustCompile(`\b(?:db|tx)\.(\w+)\(([^)]*)\)`)
+
+func TestHandoutCallsMethodsOfTheShop(t *testing.T) {
+	for _, page := range []string{"handout.md", "handout.zh-CN.md"} {
+		calls := shopCall.FindAllStringSubmatch(readDocument(t, "simulations/docs/"+page), -1)
+		require.NotEmpty(t, calls, page)
+		for _, call := range calls {
+			method, found := reflect.TypeFor[shop.GuardedDB]().MethodByName(call[1])
+			require.True(t, found, "%s: %s", page, call[0])
+			require.Len(t, strings.Split(call[2], ","), method.Type.NumIn(), "%s: %s", page, call[0])
+		}
 	}
 }
 

@@ -23,7 +23,7 @@ func (g *Generator) Picture(run report.Run, text string) (string, error) {
 	return image + "\n<details><summary>" + i18n.Text("The same as text") + "</summary>\n\n" + text + "\n</details>\n", err
 }
 
-// sideBySide shows a race on several locks. The pictures stand next to each other if the page is wide enough.
+// sideBySide shows a race on one or more locks, without its text. The pictures stand next to each other if the page is wide enough.
 func (g *Generator) sideBySide(args []string) (text string, err error) {
 	for _, lock := range args[1:] {
 		run, err := g.Play(args[0], lock)
