@@ -90,7 +90,7 @@ endif
 # begin make-help
 ifeq ($(filter zh%,$(LAB_LANG)),)
 help:
-	@echo 'Lessons    make stage0                         see why a lock is needed'
+	@echo 'Lessons    make next                           do the next step of the course'
 	@echo '           make stage1                         read the first of five lessons'
 	@echo '           make diff2                          show what stage 2 changes'
 	@echo '           make shop                           learn how to use a lock'
@@ -125,7 +125,7 @@ help-more:
 	@echo '           make bench-explore                  measure the speed of the explorer'
 else
 help:
-	@echo '课程       make stage0                         为什么需要锁'
+	@echo '课程       make next                           继续课程的下一步'
 	@echo '           make stage1                         阅读第 1 课，共 5 课'
 	@echo '           make diff2                          查看第 2 阶段改了哪些代码'
 	@echo '           make shop                           学习怎样正确地使用锁'
@@ -177,11 +177,12 @@ lab:
 THEIRS = $${PROGRAM:+PROGRAM=$$PROGRAM}$${JAVA_LOCK:+JAVA_LOCK=$$JAVA_LOCK JAVA_CP=$$JAVA_CP}$$LOCK
 
 # begin make-rules
-TARGETS := stage% diff% shop exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
-.PHONY: shop progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
+TARGETS := next stage% diff% shop exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
+.PHONY: next shop progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
 VARIABLES := ACTORS CASE EXPIRIES FAULTS FORMAT HANDLER JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SAVE SCHEDULE SHOW STAGE
 export $(VARIABLES)
 TOOL_VARIABLES := GO% CGO_% CC CXX %PATH %HOME %_PROXY %_proxy LC_% TERM TMPDIR TZ SHELL REQUIRE_% JAVA_TOOL_OPTIONS NODE_%
+READS_next := STAGE
 READS_stage := SHOW
 READS_diff := SHOW
 READS_shop := HANDLER CASE SHOW
@@ -199,6 +200,9 @@ READS_replay-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP RACE SCHEDULE PROMISES ACTOR
 READS_play-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP MOVES ACTORS EXPIRIES FAULTS PROMISES
 READS_report-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP ACTORS EXPIRIES FAULTS PROMISES
 READS_bench := SAVE
+
+next: lab
+	@$(LAB) next "$$STAGE"
 
 stage%: lab
 	@$(LAB) lesson "$*" "$$SHOW"

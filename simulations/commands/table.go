@@ -19,11 +19,19 @@ var (
 // table has all commands, in the order of the help: what a reader needs first is at the top.
 var table = []Command{
 	{
+		Group: lessons, Name: "next", Target: "next", Args: []Arg{"STAGE"}, Endless: true,
+		Source: Clone,
+		Busy:   i18n.Mark("finding your place in the course"),
+		Examples: []Example{
+			{Help: i18n.Mark("do the next step of the course")},
+			{Args: []string{"3"}, Note: i18n.Mark("go on at that lesson: 0 to 5, or shop")},
+		},
+	}, {
 		Group: lessons, Name: "lesson", Target: "stage%", Args: []Arg{inTarget, "SHOW"}, Required: 1, Endless: true,
 		Source: AnySource,
 		Busy:   i18n.Mark("running the races of the lesson"),
 		Examples: []Example{
-			{Args: []string{"0"}, Help: i18n.Mark("see why a lock is needed")},
+			{Args: []string{"0"}, Note: i18n.Mark("see why a lock is needed")},
 			{Args: []string{"1"}, Help: i18n.Mark("read the first of five lessons")},
 			{Args: []string{"1", "change"}, Note: i18n.Mark("read only its second part, the solution")},
 			{Args: []string{"1", "more"}, Note: i18n.Mark("read its optional part")},

@@ -106,10 +106,14 @@ func (l *Lab) reset(args arguments) error {
 	if err != nil {
 		return err
 	}
+	check, err := l.noteReset(e)
+	if err != nil {
+		return err
+	}
 	files, noFiles := e.ReaderFiles(l.Root)
 	starter, noStarter := e.Starter(l.Root)
 	if noFiles == nil && noStarter == nil && maps.EqualFunc(files, starter, slices.Equal) {
-		return l.print(i18n.Sprintf("`%s` is still the starter: there is nothing to reset. Next: `%s`", l.editedFile(e), exerciseCommand(e)) + "\n")
+		return l.print(i18n.Sprintf("`%s` is still the starter: there is nothing to reset. Next: `%s`", l.editedFile(e), check) + "\n")
 	}
 	kept, err := e.Reset(l.Root)
 	for _, file := range kept {
@@ -118,5 +122,5 @@ func (l *Lab) reset(args arguments) error {
 	if err != nil {
 		return err
 	}
-	return l.print(i18n.Sprintf("`%s` is the starter again. Next: `%s`", l.editedFile(e), exerciseCommand(e)) + "\n")
+	return l.print(i18n.Sprintf("`%s` is the starter again. Next: `%s`", l.editedFile(e), check) + "\n")
 }

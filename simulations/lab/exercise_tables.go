@@ -13,7 +13,7 @@ import (
 
 // shopExerciseTable lists the exercises of the shop with their mistakes.
 func shopExerciseTable([]string) (string, error) {
-	text := i18n.Text("| command | the handler |") + "\n|---|---|\n"
+	text := i18n.Text("| exercise | the handler |") + "\n|---|---|\n"
 	for _, e := range workshop.All() {
 		if e.IsHandler() {
 			text += fmt.Sprintf("| `%s` | %s |\n", exerciseCommand(e), i18n.Lookup(e.Mistake))

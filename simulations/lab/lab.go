@@ -47,6 +47,7 @@ type Lab struct {
 	colours       markdown.Colours
 	redis         *realredis.Redis // runs the races; nil: they are simulated
 	pager         *terminal.Pager  // pauses after each screen; nil: nobody reads along
+	notesLessons  bool             // in the bookmark of make next; tests leave that alone
 	progressShown bool
 	explored      map[string]verdict.Report // see exploreOnce
 	built         *userlock.Together        // locks that a test has built in advance; else nil
@@ -54,6 +55,7 @@ type Lab struct {
 
 // run has the function of each command.
 var run = map[string]func(l *Lab, args arguments) error{
+	"next":   (*Lab).next,
 	"lesson": (*Lab).lesson,
 	"diff":   (*Lab).diff,
 	"shop":   (*Lab).shop,

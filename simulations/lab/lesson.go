@@ -57,27 +57,26 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	if !slices.Contains([]string{"", "change", "more"}, show) {
 		return i18n.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson\nSHOW=more shows its optional part", show)
 	}
-	text, err := l.documents().Page(filepath.Join(folder, page), l.Language)
+	text, err := l.lessonText(folder, page)
 	if err != nil {
-		return l.showIfUnexpected(err)
-	}
-	topFolder, _, _ := strings.Cut(folder, "/")
-	for _, linked := range slices.Compact([]string{topFolder, "simulations"}) { // name files from the working folder
-		text = strings.ReplaceAll(text, "["+linked+"/", "["+l.path(linked)+"/")
+		return err
 	}
 	text, optional, hasOptional := strings.Cut(commands.ForCaller(text), more)
 	problem, solution, _ := strings.Cut(text, yourTurn)
 	if show == "more" && !hasOptional {
 		return errNoOptionalPart
 	}
-	if l.redis != nil {
-		fmt.Fprint(l.Out, markdown.Wrap(i18n.Text(onServer))+"\n")
-	}
+	l.explainServer()
 	switch show {
 	case "more":
 		return l.printSections(optional)
 	case "change":
 		return l.printSections(solution)
+	}
+	if page == whyALock {
+		l.noteLesson(firstLesson)
+	} else {
+		l.noteLesson(commands.Stage(folder))
 	}
 	if _, err := io.WriteString(l.Out, markdown.Render(problem, l.colours)); err != nil {
 		return err
@@ -90,6 +89,26 @@ func (l *Lab) printLesson(folder, page, show string) error {
 		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
 	}
 	return l.printSections(solution)
+}
+
+// lessonText returns a page with new runs of its races. It names files from the working folder.
+func (l *Lab) lessonText(folder, page string) (string, error) {
+	text, err := l.documents().Page(filepath.Join(folder, page), l.Language)
+	if err != nil {
+		return "", l.showIfUnexpected(err)
+	}
+	topFolder, _, _ := strings.Cut(folder, "/")
+	for _, linked := range slices.Compact([]string{topFolder, "simulations"}) {
+		text = strings.ReplaceAll(text, "["+linked+"/", "["+l.path(linked)+"/")
+	}
+	return text, nil
+}
+
+// explainServer says how the races differ if they run on a real server.
+func (l *Lab) explainServer() {
+	if l.redis != nil {
+		fmt.Fprint(l.Out, markdown.Wrap(i18n.Text(onServer))+"\n")
+	}
 }
 
 // printSections prints the sections of a text. In a terminal, one that does not fit begins a new screen.

@@ -64,7 +64,7 @@ func runCommand(t *testing.T, args []string, out *os.File) int {
 	commands.CallWith(name)
 	os.Setenv(commands.CallerVariable, name) // for the process that plays the game on a lock
 	working, _ := os.Getwd()                 // without it, folders are relative to the lab's
-	lab := &Lab{T: t, Dir: working, In: os.Stdin, Out: out, Notices: os.Stderr, Language: os.Getenv("LAB_LANG")}
+	lab := &Lab{T: t, Dir: working, In: os.Stdin, Out: out, Notices: os.Stderr, Language: os.Getenv("LAB_LANG"), notesLessons: true}
 	lab.Hangs = func(sentence string) {
 		fmt.Fprintln(os.Stderr, "\n"+sentence)
 		os.Exit(1)

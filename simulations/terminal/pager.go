@@ -87,6 +87,9 @@ func (p *Pager) Fits(text string) bool {
 	return p.Lines+strings.Count(strings.TrimSpace(text), "\n")+1 < p.Rows
 }
 
+// Ended reports whether the reader has ended the output.
+func (p *Pager) Ended() bool { return p.ended }
+
 // Pause waits for Enter, unless it has just done that. Any other answer, and the end of the input, end the output.
 func (p *Pager) Pause() {
 	if p.Lines > 0 {

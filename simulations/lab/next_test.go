@@ -1,0 +1,165 @@
+package lab
+
+import (
+	"bufio"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/terminal"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/workshop"
+)
+
+// learner takes the course in a copy of the lab. Its check builds nothing: it accepts only the answer.
+type learner struct {
+	testLab
+	checked []int
+}
+
+func newLearner(t *testing.T, lab testLab) *learner {
+	root := t.TempDir()
+	folders, err := filepath.Glob(filepath.Join(lab.Root, "stage?_*"))
+	require.NoError(t, err)
+	for _, folder := range append(folders, filepath.Join(lab.Root, "simulations")) {
+		require.NoError(t, os.CopyFS(filepath.Join(root, filepath.Base(folder)), os.DirFS(folder)))
+	}
+	for _, e := range workshop.All() {
+		_, err := e.Reset(root)
+		require.NoError(t, err)
+	}
+	lab.T, lab.Root, lab.notesLessons = t, root, true
+	return &learner{testLab: lab}
+}
+
+func (l *learner) check(e workshop.Exercise, _ workshop.Request) (userlock.Judged, error) {
+	l.checked = append(l.checked, e.Number)
+	files, err := e.ReaderFiles(l.Root)
+	require.NoError(l.T, err)
+	answer, err := e.Solution(l.Root)
+	finding := userlock.Finding{Step: "check"}
+	finding.Verdict = verdict.Broken
+	if string(files[e.File()]) == string(answer[e.File()]) {
+		finding.Verdict = verdict.Holds
+	}
+	return userlock.Judged{Files: files, Findings: []userlock.Finding{finding}}, err
+}
+
+func (l *learner) solve(number int) {
+	e, err := workshop.Find(fmt.Sprint(number))
+	require.NoError(l.T, err)
+	answer, err := e.Solution(l.Root)
+	require.NoError(l.T, err)
+	for name, text := range answer {
+		require.NoError(l.T, os.WriteFile(filepath.Join(l.Root, e.Folder, name), text, 0o644))
+	}
+}
+
+// next requires that a call ends with the error want, makes one check at most, and names no other command to go on.
+func (l *learner) next(want error) string {
+	l.out.Reset()
+	l.checked = nil
+	require.ErrorIs(l.T, l.goOn("", l.check), want, l.out.String())
+	text := l.out.String()
+	requireReadable(l.T, text)
+	require.LessOrEqual(l.T, len(l.checked), 1)
+	require.NotRegexp(l.T, `SHOW=change|make (stage\d|shop|exercise\d+)($|\n|[.。]|  )`, text)
+	require.Regexp(l.T, `make\s+next( STAGE=0)?\s*$`, text)
+	return text
+}
+
+func (l *learner) changed(number int) bool {
+	changed, err := workshop.All()[number-1].Changed(l.Root)
+	require.NoError(l.T, err)
+	return changed
+}
+
+func TestNextLeadsThroughTheCourse(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		l := newLearner(t, lab)
+		require.Contains(t, l.next(nil), "sync.Mutex")
+		summary, last := i18n.Text("The end of the course"), ""
+		solution := map[bool]string{false: "\nSummary\n", true: "\n小结\n"}[i18n.Chinese()]
+		for _, e := range workshop.All() {
+			if e.Optional {
+				continue
+			}
+			if !e.IsHandler() || e.Heading != "" {
+				last = l.next(nil)
+				require.Empty(t, l.checked)
+			}
+			require.Contains(t, last, e.Folder+"/"+e.File())
+			require.Equal(t, e.Number > 1 && !e.IsHandler(), l.changed(e.Number), "the lock is carried to exercise %d", e.Number)
+			require.NotContains(t, last+l.next(exitStatus(1)), solution)
+			l.solve(e.Number)
+			last = l.next(nil)
+			require.Equal(t, []int{e.Number}, l.checked)
+			require.Equal(t, !e.IsHandler() || strings.Contains(last, summary), strings.Contains(last, solution), last)
+		}
+		again := l.next(nil)
+		require.Contains(t, again, summary)
+		require.True(t, strings.HasSuffix(last, again))
+		require.Equal(t, again, l.next(nil))
+
+		require.Contains(t, l.run(nil, "next", "0"), "sync.Mutex")
+		require.Equal(t, "lesson 1", workshop.ReadBookmark(l.Root).Next)
+		require.Error(t, l.Run([]string{"next", "6"}, false))
+	})
+}
+
+func TestNextFindsThePlace(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	checksWith := func(bookmark string, end error) []int {
+		require.NoError(t, os.WriteFile(filepath.Join(l.Root, workshop.BookmarkFile), []byte(bookmark), 0o644))
+		l.next(end)
+		return l.checked
+	}
+	l.run(nil, "lesson", "1")
+	l.next(exitStatus(1))
+	require.Equal(t, []int{1}, l.checked, "the reader has read its lesson")
+	l.run(nil, "lesson", "2")
+	l.next(exitStatus(1))
+	require.Equal(t, []int{1}, l.checked, "a look at another lesson does not move the bookmark")
+
+	require.Equal(t, []int{4}, checksWith("\ufeffnext: exercise 4 \r\n", exitStatus(1)))
+	require.Empty(t, checksWith("next: exerc\x00", nil))
+	for _, number := range []int{2, 3, 9} {
+		l.solve(number)
+	}
+	require.Equal(t, []int{3}, checksWith("next: exercise 99\nreset: x\n", nil))
+	require.True(t, l.changed(4))
+}
+
+func TestNextKeepsAStarterThatWasAskedFor(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	l.solve(1)
+	l.run(nil, "reset", "2")
+	l.next(nil)
+	require.False(t, l.changed(2))
+
+	l.run(nil, "next", "1")
+	l.next(nil)
+	require.True(t, l.changed(2), "a new start forgets the reset")
+	l.run(nil, "reset", "2")
+	l.next(nil)
+	l.next(exitStatus(1))
+	require.False(t, l.changed(2))
+}
+
+func TestNextInATerminal(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	for _, typed := range []string{"q\n", "", strings.Repeat("\n", 30), "\n\n\ns\n"} {
+		l.out.Reset()
+		l.pager = &terminal.Pager{Out: l.out, In: bufio.NewReader(strings.NewReader(typed)), Columns: 80, Rows: 24, Prompt: prompt}
+		l.Out = l.pager
+		require.NoError(t, l.goOn("3", l.check))
+		require.NotContains(t, l.out.String(), "redis.call", "that is the solution")
+		require.Regexp(t, `stage3_lua/exercise/lock.go.*make next\s*$`, l.out.String())
+	}
+}
