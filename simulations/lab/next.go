@@ -50,6 +50,7 @@ func (l *Lab) goOn(stage string, check checker) error {
 	if err := mark.Save(l.Root); err != nil {
 		return err
 	}
+	fmt.Fprintln(l.Out)
 	return l.printEnding(ending)
 }
 
@@ -182,7 +183,7 @@ func (l *Lab) pause() {
 // printEnding prints what to do now, also for a reader who has ended the output.
 func (l *Lab) printEnding(text string) error {
 	text = markdown.Render(text+"\n", l.colours)
-	if _, err := io.WriteString(l.Out, "\n"+text); err != nil || l.pager == nil || !l.pager.Ended() {
+	if _, err := io.WriteString(l.Out, text); err != nil || l.pager == nil || !l.pager.Ended() {
 		return err
 	}
 	_, err := io.WriteString(l.pager.Out, text)
