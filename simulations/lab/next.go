@@ -76,7 +76,7 @@ func (l *Lab) introduce(e workshop.Exercise) (ending string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return l.toEdit(e), l.print(task)
+	return l.toEdit(e), l.print(strings.TrimSpace(task) + "\n")
 }
 
 func (l *Lab) toEdit(e workshop.Exercise) string {
