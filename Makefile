@@ -186,7 +186,7 @@ READS_next := STAGE
 READS_stage := SHOW
 READS_diff := SHOW
 READS_shop := HANDLER CASE SHOW
-READS_exercise := RACE SCHEDULE
+READS_exercise := RACE SCHEDULE SHOW
 READS_hint := N
 READS_race := RACE STAGE
 READS_matrix := STAGE
@@ -214,7 +214,7 @@ shop: lab
 	@$(LAB) shop "$$HANDLER" "$$CASE" "$$SHOW"
 
 exercise%: lab
-	@$(LAB) exercise "$*" "$$RACE$$SCHEDULE"
+	@$(LAB) exercise "$*" "$$RACE$$SCHEDULE" "$$SHOW"
 
 hint%: lab
 	@$(LAB) hint "$*" "$$N"

@@ -54,12 +54,13 @@ var table = []Command{
 	},
 
 	{
-		Group: exercises, Name: "exercise", Target: "exercise%", Args: []Arg{inTarget, run}, Required: 1, Endless: true,
+		Group: exercises, Name: "exercise", Target: "exercise%", Args: []Arg{inTarget, run, "SHOW"}, Required: 1, Endless: true,
 		Source: Clone,
 		Busy:   i18n.Mark("building and testing your lock"),
 		Examples: []Example{
 			{Args: []string{"1"}, Help: i18n.Mark("test the lock that you wrote")},
 			{Args: []string{"3", "overrun"}, Note: i18n.Mark("run one race on your lock")},
+			{Args: []string{"3", "", "all"}, Note: i18n.Mark("show the task and the whole result")},
 		},
 	}, {
 		Group: exercises, Name: "hint", Target: "hint%", Args: []Arg{inTarget, "N"}, Required: 1,

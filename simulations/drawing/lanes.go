@@ -28,7 +28,9 @@ const (
 
 // Lanes draws the trace as a table: the clock, one lane for each process that appears, and the actual
 // owner of the lock. The processes in also have a lane in any case.
-func Lanes(tr trace.Trace, also ...string) string {
+func Lanes(tr trace.Trace, also ...string) string { return lanesOf(tr, also...).draw(Steps(tr)) }
+
+func lanesOf(tr trace.Trace, also ...string) table {
 	t := newTable(slices.Compact(slices.Sorted(slices.Values(append(also, Actors(tr)...)))))
 	t.spreads = true
 	spare := columns - clockColumns - t.span(0, len(t.names)) - len("  ") - len("owner")
@@ -37,7 +39,7 @@ func Lanes(tr trace.Trace, also ...string) string {
 		longestNote = max(longestNote, Width(note(e)))
 	}
 	t.extra = max(0, min(spare-longestNote, widestLane-t.width))
-	return t.draw(Steps(tr))
+	return t
 }
 
 // RawLanes is Lanes for programs: it draws RawSteps, and each text stays in its lane.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/trace"
 )
@@ -16,12 +15,18 @@ const maxRows = 80
 // Rows draws the run of an application in that many columns: one row for each step, with its keys, values and source
 // line. Each process has its own indentation. Lanes would be too narrow for the keys.
 func Rows(tr trace.Trace, columns int) string {
-	steps := stepsWith(tr, wording{actionWithArguments, explainedResult})
+	steps := rowSteps(tr)
 	if omitted := len(steps) - maxRows; omitted > 1 {
-		gap := Step{Action: i18n.Sprintf("(%d more steps)", omitted)}
-		gap.At = steps[maxRows/2].At
-		steps = slices.Replace(steps, maxRows/2, maxRows/2+omitted, gap)
+		steps = slices.Replace(steps, maxRows/2, maxRows/2+omitted, gap(steps[maxRows/2:maxRows/2+omitted]))
 	}
+	return drawRows(steps, columns)
+}
+
+func rowSteps(tr trace.Trace) []Step {
+	return stepsWith(tr, wording{actionWithArguments, explainedResult})
+}
+
+func drawRows(steps []Step, columns int) string {
 	clockWidth, sourceWidth := 0, 0
 	for _, step := range steps {
 		clockWidth = max(clockWidth, len(trace.Seconds(step.At)))

@@ -4,23 +4,19 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
-	"redislocklab/simulations/excerpt"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
 )
 
-// compare prints the changes from the reader's files to those of a correct answer, without comments: args
-// are the number of the exercise.
+// compare prints the reader's code and that of a correct answer, as far as the exercise is about it: args are the number
+// of the exercise.
 func (l *Lab) compare(args arguments) error {
 	e, err := workshop.Find(args.number)
 	if err != nil {
@@ -31,44 +27,29 @@ func (l *Lab) compare(args arguments) error {
 	if err := errors.Join(noFiles, noAnswer); err != nil {
 		return err
 	}
-	diff := ""
-	for _, name := range slices.Sorted(maps.Keys(answer)) {
-		before, err := excerpt.WithoutComments(name, files[name])
-		if err != nil {
-			return err
-		}
-		after, err := excerpt.WithoutComments(name, answer[name])
-		if err != nil {
-			return err
-		}
-		if change := excerpt.WithContext(excerpt.Diff(excerpt.Lines(before), excerpt.Lines(after)), 2); change != nil {
-			diff += fmt.Sprintf("--- %s: %s\n+++ %s\n", i18n.Text("yours"), name, answerName(e)) + strings.Join(change, "")
-		}
+	c, err := l.newComparison(e, files, answer)
+	if err != nil {
+		return err
 	}
-	if diff == "" {
-		return l.print(i18n.Lookup(kindOf(e).same) + "\n" + l.pointToStage(e))
+	if c.diff() == "" {
+		return l.print(i18n.Sprintf("In %s, your code is the same as the answer, except for comments.", strings.Join(c.entries, ", ")) + "\n" + l.pointToStage(e))
 	}
 	quality, err := l.compareQuality(e, files, answer)
 	if err != nil {
 		return err
 	}
-	return l.print(markdown.Diff(diff) + describeExplain(diff) + quality + l.pointToStage(e))
+	return l.print(c.text(comparedLines) + quality + l.pointToStage(e))
 }
 
-// describeExplain says what explain is if the changes show a call of it, because they do not show its definition.
-func describeExplain(diff string) string {
-	if !strings.Contains(diff, "explain(err)") {
-		return ""
-	}
-	return "\n" + i18n.Text("The function explain is in input.go. If Redis is too old for a command, it adds the required version to the error. "+
-		"Your lock does not need it.") + "\n"
-}
+// comparedLines leaves some lines of two screens for the remarks.
+const comparedLines = 42
 
-func answerName(e workshop.Exercise) string {
+// answerFile returns the path of the whole answer.
+func (l *Lab) answerFile(e workshop.Exercise) string {
 	if e.Short || e.Answer == "" {
-		return i18n.Text("an answer")
+		return l.editedFile(e) + ".answer"
 	}
-	return e.Answer
+	return l.path(e.Answer + "/lock.go")
 }
 
 // pointToStage names the lock of the stage if the answer is a shorter one.

@@ -10,8 +10,8 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-// exercise judges the reader's code: args are the number of the exercise, and a race or a schedule if only
-// that is to run.
+// exercise judges the reader's code: args are the number of the exercise, a race or a schedule if only
+// that is to run, and SHOW.
 func (l *Lab) exercise(args arguments) error {
 	e, err := workshop.Find(args.number)
 	if err != nil {
@@ -26,16 +26,26 @@ func (l *Lab) exercise(args arguments) error {
 	if err := e.Check(request); err != nil {
 		return err
 	}
+	if args.show != "" && args.show != showAll {
+		return i18n.Errorf("there is no SHOW=%.20s; SHOW=all shows the task and the whole result", args.show)
+	}
 	judged, err := l.runExercise(e, request)
 	if err != nil {
 		return err
 	}
-	fmt.Fprint(l.Out, l.exerciseResult(e, request, judged, usualWayOn(e), l.colours))
+	view := l.viewOf(e, request, judged, usualWayOn(e))
+	if args.show == showAll {
+		view.withTask, view.lines = true, allLines
+	}
+	l.printResult(view)
 	if fails(judged) {
 		return exitStatus(1)
 	}
 	return nil
 }
+
+// showAll is the value of SHOW that prints the task, and a result of any length.
+const showAll = "all"
 
 // wayOn has the commands with which the result of an exercise ends.
 type wayOn struct {

@@ -53,31 +53,11 @@ func TestTasksArePrintedInChinese(t *testing.T) {
 		task, err := e.Task(lab.Root)
 		require.NoError(t, err)
 		first, _, _ := strings.Cut(task, "\n")
-		judged := userlock.Judged{Findings: []userlock.Finding{{Step: e.Race, Race: e.Race, Verdict: verdict.Broken}}}
+		starter, err := e.Starter(lab.Root)
+		require.NoError(t, err)
+		judged := userlock.Judged{Files: starter, Findings: []userlock.Finding{{Step: e.Race, Race: e.Race, Verdict: verdict.Broken}}}
 		text := lab.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)
-		require.Contains(t, strings.Join(strings.Fields(text), ""), strings.Join(strings.Fields(first), ""))
+		require.Contains(t, strings.Join(strings.Fields(text), ""), strings.Join(strings.Fields(plain.Replace(first)), ""))
 		require.NotRegexp(t, englishSentence, strings.ReplaceAll(text, "make exercise", ""), "exercise %d", e.Number)
-	}
-}
-
-func TestVerdictOfAnExercise(t *testing.T) {
-	after := func(last verdict.Verdict, steps ...string) (j userlock.Judged) {
-		for _, step := range steps {
-			j.Findings = append(j.Findings, userlock.Finding{Step: step, Verdict: verdict.Holds})
-		}
-		j.Findings[len(steps)-1].Verdict = last
-		return j
-	}
-	const one, two, three = "the rules of step 1", "the rules of step 2", "the rules of step 3"
-	for want, judged := range map[string]userlock.Judged{
-		"Exercise 5  does not compile":                         {Compiler: "lock.go:1:1: no"},
-		"Exercise 5, step 1 of 3  ends the process":            {Crash: "The lock panics."},
-		"Exercise 5, step 1 of 3  BROKEN  overrun":             after(verdict.Broken, "overrun"),
-		"Exercise 5, step 1 of 3  not judged  overrun":         after(verdict.NotJudged, "overrun"),
-		"Exercise 5, step 2 of 3  BROKEN  the rules of step 2": after(verdict.Broken, one, two),
-		"Exercise 5, step 3 of 3  BROKEN  partition":           after(verdict.Broken, one, two, three, "partition"),
-		"Exercise 5  done":                                     after(verdict.Holds, one, two, three, "partition"),
-	} {
-		require.Equal(t, want, exerciseVerdict(workshop.Exercises()[4], judged))
 	}
 }

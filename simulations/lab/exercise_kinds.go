@@ -20,10 +20,10 @@ import (
 // exerciseKind has all that differs between the output for a lock and that for a handler of the shop.
 type exerciseKind struct {
 	printed, untouched, done string // messages of make exercise
-	same, fails, asGood      string // messages of make compare
+	fails, asGood            string // messages of make compare
 
 	line    func(workshop.Exercise, userlock.Finding) string      // of a check, in the list
-	run     func(userlock.Finding) string                         // that decides
+	run     func(userlock.Finding, markdown.Colours) []part       // that decides
 	remarks func(*Lab, workshop.Exercise, userlock.Judged) string // on what was not tried, and on the cost
 }
 
@@ -31,7 +31,6 @@ var lockExercise = exerciseKind{
 	printed:   i18n.Mark("Your lock has printed in this run:"),
 	untouched: i18n.Mark("This is expected, because you have not changed the lock yet. TODO marks the place to change: %s, line %d."),
 	done:      i18n.Mark("Done. The lock holds within these bounds. Larger ones were not tried."),
-	same:      i18n.Mark("Your lock is the same as the answer, except for comments."),
 	fails:     i18n.Mark("Your lock does not pass the exercise yet: `%s` shows why."),
 	asGood:    i18n.Mark("Your lock is as good as the answer: no race shows a difference."),
 	line:      checkLine,
@@ -43,7 +42,6 @@ var handlerExercise = exerciseKind{
 	printed:   i18n.Mark("Your handler has printed in this run:"),
 	untouched: i18n.Mark("This is expected, because you have not changed the handler yet. TODO marks the place to change: %s, line %d."),
 	done:      i18n.Mark("Done. The data is right in these situations. Their bounds are in simulations/docs/exercises.md."),
-	same:      i18n.Mark("Your handler is the same as the answer, except for comments."),
 	fails:     i18n.Mark("Your handler does not pass the exercise yet: `%s` shows why."),
 	asGood:    i18n.Mark("Your handler passes the same checks as the answer."),
 	line:      situationLine,
@@ -76,7 +74,7 @@ func checkLine(e workshop.Exercise, f userlock.Finding) string {
 			check += newLine + noOrphanMeans()
 		}
 	}
-	return firstLines(drawing.Pad(7, result)+" "+check, 99)
+	return drawing.Pad(7, result) + " " + check + "\n"
 }
 
 // checkName returns the step of a finding in the language of the output.
@@ -85,46 +83,6 @@ func checkName(e workshop.Exercise, f userlock.Finding) string {
 		return f.Step
 	}
 	return f.Title()
-}
-
-// violation shows the run of a finding, and the rule or the promise that it breaks.
-func violation(f userlock.Finding) string {
-	switch {
-	case f.Rule != "":
-		text := "\n" + i18n.Sprintf("The rule: %s", f.Rule) + "\n\n" + runBlock(f.Story)
-		if f.Transcript != "" {
-			text += "\n" + i18n.Text("The last commands, replies and results:") + "\n\n" + markdown.Fence("text", foldTranscript(f.Transcript))
-		}
-		if f.Asked != "" {
-			text += "\n" + i18n.Sprintf("The check is in simulations/%s.", f.Asked) + "\n"
-		}
-		return text
-	case f.Invariant.Meaning() != "":
-		meaning := f.Invariant.Meaning()
-		if f.Run != nil {
-			meaning = f.Invariant.MeaningIn(f.Run.Trace)
-		}
-		return "\n" + runBlock(f.Story) + "\n" + i18n.Sprintf("%s means: %s", f.Invariant, meaning) + "\n"
-	case f.Verdict == verdict.NotJudged && f.Run != nil && f.Run.Lacks != "":
-		return "\n" + i18n.Sprintf("The simulated Redis does not support %s. Solve the exercise without that.", f.Run.Lacks) + "\n"
-	case f.Verdict == verdict.NotOffered:
-		return "\n" + f.Story
-	}
-	return "\n" + runBlock(f.Story)
-}
-
-// foldTranscript continues long lines below their command, because their end has the reply.
-func foldTranscript(transcript string) (text string) {
-	const indent = len("    0s A    ")
-	for line := range strings.Lines(transcript) {
-		if drawing.Width(line) <= markdown.Width-2 {
-			text += line
-			continue
-		}
-		folded := strings.TrimSuffix(drawing.Fill(markdown.Width-4-indent, line[indent:]), "\n")
-		text += line[:indent] + strings.ReplaceAll(folded, "\n", "\n"+strings.Repeat(" ", indent+2)) + "\n"
-	}
-	return text
 }
 
 // lockRemarks says what a solved exercise has not shown, and what its lock costs.
@@ -165,14 +123,6 @@ func situationLine(e workshop.Exercise, f userlock.Finding) string {
 	}
 	line := drawing.Pad(8, result) + drawing.Pad(13, f.Step) + drawing.Pad(41, i18n.Lookup(situation.Title)) + runs
 	return strings.TrimRight(line, " ") + "\n"
-}
-
-// sales shows the run of a situation, or says why there is none.
-func sales(f userlock.Finding) string {
-	if f.Reason != "" {
-		return noResult(f.Reason)
-	}
-	return "\n" + markdown.Fence("text", f.Message)
 }
 
 // handlerRemarks says what the situations of an exercise leave out.

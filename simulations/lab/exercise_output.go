@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
@@ -16,34 +15,92 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-// exerciseResult is all that make exercise prints: the task until it is solved, the steps, what has failed, and what to type next.
+// exerciseView is what the judge has found in an exercise, and how it is to be shown.
+type exerciseView struct {
+	workshop.Exercise
+	userlock.Judged
+	way      wayOn
+	lines    int  // at most
+	onlyRun  bool // one race or schedule was run, and not the whole exercise
+	withTask bool // the task is printed above the result
+}
+
+// exerciseResult is all that make exercise prints.
 func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j userlock.Judged, way wayOn, colours markdown.Colours) string {
-	if j.Compiler != "" {
-		return j.Compiler + "\n"
+	view := l.viewOf(e, request, j, way)
+	return l.taskAbove(view, colours) + l.resultText(view, colours)
+}
+
+// viewOf returns the usual view. A single run is shown completely. The task comes first while the reader has not changed
+// the starter, unless another command leads through the exercise.
+func (l *Lab) viewOf(e workshop.Exercise, request workshop.Request, j userlock.Judged, way wayOn) exerciseView {
+	if request.Race+request.Schedule != "" {
+		return exerciseView{Exercise: e, Judged: j, lines: allLines, onlyRun: true}
 	}
-	kind, whole := kindOf(e), request.Race+request.Schedule == ""
-	text := exerciseHeading(e)
-	if whole && !j.Done() { // it comes first, so that a small screen keeps the result
-		task, _ := e.Task(l.Root) // the result is useful without it
-		text += task
+	return exerciseView{Exercise: e, Judged: j, way: way, lines: resultLines, withTask: way.again == "" && e.Untouched(l.Root, j.Files)}
+}
+
+// printResult prints the task, if the view has it, and the result. A pager waits between them, and not within the result.
+func (l *Lab) printResult(r exerciseView) {
+	task, text := l.taskAbove(r, l.colours), l.resultText(r, l.colours)
+	fmt.Fprint(l.Out, task)
+	if task != "" && l.pager != nil && !l.pager.Fits(text) {
+		l.pager.Pause()
 	}
-	text += markdown.Fence("text", stepList(e, j))
-	if !whole || !j.Done() {
-		if strings.TrimSpace(j.Printed) != "" {
-			text += "\n" + i18n.Lookup(kind.printed) + "\n\n" + markdown.Fence("text", firstLines(j.Printed, 10))
-		}
-		text += outcome(kind, j)
+	fmt.Fprint(l.Out, text)
+}
+
+// taskAbove returns the task if the view has it.
+func (l *Lab) taskAbove(r exerciseView, colours markdown.Colours) string {
+	if !r.withTask {
+		return ""
 	}
-	if j.Advice != "" {
-		text += "\n" + j.Advice + "\n"
+	text, _ := l.exerciseTask(r.Exercise) // the result is useful without it
+	return markdown.Render(text, colours)
+}
+
+// resultText returns the result without the task.
+func (l *Lab) resultText(r exerciseView, colours markdown.Colours) string {
+	parts := l.resultParts(r, colours)
+	closeWith := func(commands string) (string, bool) {
+		return fit(append(parts, fixed(markdown.Render(markdown.Fence("text", commands), false))), r.lines)
 	}
-	if !whole {
-		return markdown.Render(text+"\n"+i18n.Sprintf("The whole exercise: %s", exerciseCommand(e))+"\n", colours)
+	text, complete := closeWith(r.commands(true))
+	if !complete {
+		text, _ = closeWith(r.commands(false))
 	}
-	if e.Steps != nil {
-		text += "\n" + markdown.Fence("text", stepProgress(e, j))
+	return text
+}
+
+// resultParts returns the check that decides, the advice, the run that shows a failure, and what all that means.
+func (l *Lab) resultParts(r exerciseView, colours markdown.Colours) []part {
+	e, j, kind := r.Exercise, r.Judged, kindOf(r.Exercise)
+	parts := []part{r.checks(colours), beginning(essential, 3, paragraphs(j.Advice))}
+	if r.onlyRun || !j.Done() {
+		parts = append(append(parts, outcome(kind, j, colours)...), printed(kind, j))
 	}
-	return markdown.Render(text+"\n"+l.nextStep(e, j, way), colours)
+	if r.onlyRun || j.Compiler != "" {
+		return parts
+	}
+	remarks := optional(background, paragraphs(kind.remarks(l, e, j)))
+	if j.Done() {
+		remarks.rank = essential // they limit the claim
+		return append(parts, fixed(paragraphs(i18n.Lookup(kind.done))), remarks)
+	}
+	return append(parts, optional(essential, paragraphs(stepProgress(e, j))), l.explanation(e, j), remarks)
+}
+
+// checks lists them below the heading. A failure that has to fit the screen leaves out those that hold.
+func (r exerciseView) checks(colours markdown.Colours) part {
+	heading := markdown.Render(strings.TrimSpace(exerciseHeading(r.Exercise)), colours)
+	if r.withTask { // it has the heading
+		heading = ""
+	}
+	short := heading + codeLines(shortStepList(r.Exercise, r.Judged), colours)
+	if r.Compiler != "" || !r.Done() && r.lines != allLines {
+		return fixed(short)
+	}
+	return either(helpful, heading+codeLines(stepList(r.Exercise, r.Judged), colours), short)
 }
 
 // stepList has a line for each check that was begun.
@@ -54,54 +111,72 @@ func stepList(e workshop.Exercise, j userlock.Judged) (text string) {
 	return text
 }
 
-// outcome shows the run that decides, or says why there is none.
-func outcome(kind exerciseKind, j userlock.Judged) string {
+// shortStepList has the check that has failed. If none has, it names the explorations, and counts the other checks.
+func shortStepList(e workshop.Exercise, j userlock.Judged) string {
 	switch {
-	case j.Reason != "":
-		return noResult(j.Reason)
-	case j.Crash == "":
-		return kind.run(j.Last())
+	case j.Compiler != "":
+		return failedStep(e, j)
+	case len(j.Findings) == 0:
+		return ""
+	case !j.Done():
+		return kindOf(e).line(e, j.Last())
 	}
-	sentence, fatal := j.CrashParts()
-	text := "\n" + sentence + "\n"
-	if rule := j.Last().Rule; rule != "" {
-		text += "\n" + i18n.Sprintf("The rule that was checked: %s", rule) + "\n"
+	explorations, others := "", 0
+	for _, f := range j.Findings {
+		if f.Bounds == nil {
+			others++
+			continue
+		}
+		explorations += verdictColumn(f.Verdict) + checkName(e, f) + "\n" +
+			strings.Repeat(" ", 8) + countSchedules(f.Schedules) + ": " + list(f.Checked) + "\n"
 	}
-	if fatal != "" {
-		text += "\n" + markdown.Fence("text", firstLines(fatal+"\n", 1))
+	return verdictColumn(verdict.Holds) + i18n.Sprintf("%d checks", others) + "\n" + explorations
+}
+
+// explanation says what a failure means for the reader.
+func (l *Lab) explanation(e workshop.Exercise, j userlock.Judged) part {
+	switch last := j.Last(); {
+	case !j.Ran(), last.Verdict != verdict.Broken:
+	case last.Step == e.Race && e.Untouched(l.Root, j.Files):
+		return fixed(paragraphs(fmt.Sprintf(i18n.Lookup(kindOf(e).untouched), l.editedFile(e), j.Files.Todo())))
+	case last.Race == e.Race:
+		return optional(helpful, paragraphs(i18n.Text("This is the race of the exercise, and the lock still breaks in it.")))
+	case slices.Contains(e.Earlier, last.Race):
+		return optional(helpful, paragraphs(i18n.Text("The starter holds in this race, so your lock must hold in it, too.")))
+	}
+	return fixed("")
+}
+
+// commands returns what to type next. If the result is not complete, one of them shows the rest.
+func (r exerciseView) commands(complete bool) string {
+	number := fmt.Sprint(r.Number)
+	switch {
+	case r.onlyRun:
+		return i18n.Sprintf("The whole exercise: %s", exerciseCommand(r.Exercise)) + "\n"
+	case r.Done() && r.way.next == "":
+		return i18n.Sprintf("Compare: %s", commands.Make("compare", number)) + "\n"
+	case r.Done():
+		return i18n.Sprintf("Compare: %s", commands.Make("compare", number)) + "\n" + i18n.Sprintf("Next:    %s", r.way.next) + "\n"
+	}
+	text := r.again() + "\n" + i18n.Sprintf("A hint: %s", commands.Make("hint", number)) + "\n"
+	all := commands.Make("exercise", number, "", showAll)
+	switch {
+	case !complete:
+		text += i18n.Sprintf("More:   %s  (the task, and what is left out here)", all) + "\n"
+	case !r.withTask:
+		text += i18n.Sprintf("Task:   %s", all) + "\n"
 	}
 	return text
 }
 
-func noResult(reason string) string {
-	return "\n" + i18n.Sprintf("The judge has no result: %s.", reason) + "\n"
-}
-
-// nextStep explains the result of the whole exercise, and names the commands to type next.
-func (l *Lab) nextStep(e workshop.Exercise, j userlock.Judged, way wayOn) string {
-	kind, last, number := kindOf(e), j.Last(), fmt.Sprint(e.Number)
-	text := ""
-	switch {
-	case j.Done():
-		text = i18n.Lookup(kind.done) + "\n\n"
-	case !j.Ran(), last.Verdict != verdict.Broken:
-	case last.Step == e.Race && e.Untouched(l.Root, j.Files):
-		text = fmt.Sprintf(i18n.Lookup(kind.untouched), l.editedFile(e), j.Files.Todo()) + "\n\n"
-	case last.Race == e.Race:
-		text = i18n.Text("This is the race of the exercise, and the lock still breaks in it.") + "\n\n"
-	case slices.Contains(e.Earlier, last.Race):
-		text = i18n.Text("Before your change, the lock held in this race.") + "\n\n"
+// again names the command that repeats the check. A schedule that is too long for one line appears only in a whole result.
+func (r exerciseView) again() string {
+	line := func(command string) string { return commands.Fold(markdown.Width-4, i18n.Text("Again:  "), command) }
+	replay := line(cmp.Or(r.way.again, commands.Make("exercise", fmt.Sprint(r.Number), r.Last().Replay())))
+	if r.lines != allLines && (height(replay) > 0 || drawing.Width(replay) > markdown.Width-2) {
+		return line(exerciseCommand(r.Exercise))
 	}
-	text += kind.remarks(l, e, j)
-	if j.Done() {
-		lines := i18n.Sprintf("Compare: %s", commands.Make("compare", number)) + "\n"
-		if way.next != "" {
-			lines += i18n.Sprintf("Next:    %s", way.next) + "\n"
-		}
-		return text + markdown.Fence("text", lines)
-	}
-	again := commands.Fold(markdown.Width-4, i18n.Text("Again:  "), cmp.Or(way.again, commands.Make("exercise", number, last.Replay())))
-	return text + markdown.Fence("text", again+"\n"+i18n.Sprintf("A hint: %s", commands.Make("hint", number))+"\n")
+	return replay
 }
 
 // stepsDone returns how many steps of a divided exercise are done: those whose last check holds.
@@ -115,14 +190,16 @@ func stepsDone(e workshop.Exercise, j userlock.Judged) (n int) {
 	return n
 }
 
-// stepProgress has a line for each step of a divided exercise.
-func stepProgress(e workshop.Exercise, j userlock.Judged) string {
-	var text strings.Builder
+// stepProgress names the last step of a divided exercise that is done, and the next one.
+func stepProgress(e workshop.Exercise, j userlock.Judged) (text string) {
 	done := stepsDone(e, j)
-	for i, step := range e.Steps {
-		text.WriteString(drawing.Pad(8, doneOrOpen(i < done)) + i18n.Sprintf("step %d: %s", i+1, i18n.Lookup(step.Title)) + "\n")
+	if done > 0 {
+		text = i18n.Sprintf("Step %d is done: %s.", done, i18n.Lookup(e.Steps[done-1].Title)) + " "
 	}
-	return text.String()
+	if done < len(e.Steps) {
+		text += i18n.Sprintf("Step %d of %d is open: %s.", done+1, len(e.Steps), i18n.Lookup(e.Steps[done].Title))
+	}
+	return text
 }
 
 func doneOrOpen(done bool) string {
@@ -130,20 +207,4 @@ func doneOrOpen(done bool) string {
 		return i18n.Text("done")
 	}
 	return i18n.Text("open")
-}
-
-// firstLines keeps the first n lines, and of each as much as fits the screen.
-func firstLines(text string, n int) (kept string) {
-	for line := range strings.Lines(text) {
-		if n == 0 {
-			return kept + "…\n"
-		}
-		n--
-		line = strings.TrimRight(line, "\r\n")
-		if utf8.RuneCountInString(line) > markdown.Width-4 {
-			line = string([]rune(line)[:markdown.Width-5]) + "…"
-		}
-		kept += line + "\n"
-	}
-	return kept
 }

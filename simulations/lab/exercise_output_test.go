@@ -1,12 +1,17 @@
 package lab
 
 import (
+	"errors"
+	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -20,24 +25,105 @@ func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 	}}
 	text := newLab(t).exerciseResult(workshop.Exercises()[4], workshop.Request{}, judged, wayOn{}, false)
 	require.Contains(t, strings.Join(strings.Fields(text), " "), strings.Join(strings.Fields(transcript), " "))
-	require.Regexp(t, `done +step 1: renew\n +open +step 2: stop\n +open +step 3: report the loss\n`, text)
+	require.Contains(t, text, "Step 1 is done: renew. Step 2 of 3 is open: stop.")
+	requireFits(t, text, resultLines)
+}
+
+func requireFits(t *testing.T, text string, lines int) {
+	t.Helper()
+	require.LessOrEqual(t, height(text), lines, text)
 	for line := range strings.Lines(text) {
-		require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 80, line)
+		require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 80, text)
 	}
 }
 
-func TestTaskIsPrintedUntilItIsSolved(t *testing.T) {
+func TestTaskIsPrintedForTheStarter(t *testing.T) {
 	lab := newLab(t)
 	for _, e := range workshop.All() {
 		task, err := e.Task(lab.Root)
 		require.NoError(t, err)
+		starter, err := e.Starter(lab.Root)
+		require.NoError(t, err)
 		first, _, _ := strings.Cut(task, "\n")
-		printsTask := func(request workshop.Request, result verdict.Verdict) bool {
-			text := lab.exerciseResult(e, request, userlock.Judged{Findings: []userlock.Finding{{Step: "the contract", Verdict: result}}}, usualWayOn(e), false)
-			return strings.Contains(strings.Join(strings.Fields(text), " "), first)
+		printsTask := func(request workshop.Request, files userlock.Files, way wayOn) bool {
+			judged := userlock.Judged{Files: files, Findings: []userlock.Finding{{Step: "the contract", Verdict: verdict.Broken}}}
+			text := lab.exerciseResult(e, request, judged, way, false)
+			printed := strings.Contains(strings.Join(strings.Fields(text), " "), plain.Replace(first))
+			require.True(t, printed || request.Race != "" || strings.Contains(text, "SHOW=all"), "it says where the task is")
+			return printed
 		}
-		require.True(t, printsTask(workshop.Request{}, verdict.Broken), e.Title)
-		require.False(t, printsTask(workshop.Request{}, verdict.Holds), e.Title)
-		require.False(t, printsTask(workshop.Request{Race: e.Race}, verdict.Broken), e.Title)
+		require.True(t, printsTask(workshop.Request{}, starter, usualWayOn(e)), e.Title)
+		require.False(t, printsTask(workshop.Request{}, userlock.Files{e.File(): []byte("package exercise")}, usualWayOn(e)), e.Title)
+		require.False(t, printsTask(workshop.Request{}, starter, wayOn{again: "make next"}), e.Title)
+		require.False(t, printsTask(workshop.Request{Race: e.Race}, starter, usualWayOn(e)), e.Title)
 	}
+}
+
+// Each text that comes from the reader's code is longer than a screen here, in lines and in columns.
+func TestLongResultsFitTheScreen(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		e := workshop.Exercises()[4]
+		long := "ERROR " + strings.Repeat(strings.Repeat("word 字 ", 20)+strings.Repeat("x", 200)+"\n", 30)
+		var run trace.Trace
+		for i := range 200 {
+			run = append(run, trace.Event{At: time.Duration(i) * time.Second, Kind: trace.Failed, Actor: "A", Call: fmt.Sprint("Call", i, "."), Error: "no"})
+		}
+		run[199].SetConflict(trace.Conflict{Kind: trace.KeyDeleted, Process: "B"}, 51)
+		report := verdict.Report{Verdict: verdict.Broken, Trace: run, Schedule: strings.Repeat("AB", 100)}
+		report.Violation = judge.Violation{Invariant: judge.OwnerOnly, Text: long}
+		race := userlock.Finding{Step: e.Race, Verdict: verdict.Broken, Invariant: judge.OwnerOnly, Run: &report, Story: report.String()}
+		rule := userlock.Finding{Step: "the contract", Verdict: verdict.Broken, Rule: long, Story: long, Asked: "a.go:1",
+			Transcript: strings.Repeat("    0s A    "+strings.Repeat("word ", 60)+"\n", 7)}
+		for name, judged := range map[string]userlock.Judged{
+			"compiler": {Compiler: long},
+			"reason":   {Reason: long},
+			"crash":    {Crash: long, Findings: []userlock.Finding{rule}},
+			"rule":     {Findings: []userlock.Finding{rule}},
+			"race":     {Findings: []userlock.Finding{race}},
+		} {
+			judged.Advice, judged.Printed = "ADVICE "+strings.Repeat("word ", 40), long
+			view := lab.viewOf(e, workshop.Request{}, judged, usualWayOn(e))
+			view.lines-- // as in make watch
+			text := lab.resultText(view, false)
+			requireFits(t, text, view.lines)
+			require.Regexp(t, `(?s)ADVICE.*ERROR.*make hint5.*make exercise5 SHOW=all`, text, name)
+			if name == "race" {
+				require.Regexp(t, `(?s)Call50\..*Call199\..*<-`, text, "the conflict stays")
+			}
+		}
+	})
+}
+
+// A starter fails with a timeline, and an answer has the longest list of checks.
+func TestStartersAndAnswersFitTheScreen(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	lab := newLab(t)
+	versions := func(e workshop.Exercise) []userlock.Files {
+		starter, noStarter := e.Starter(lab.Root)
+		answer, noAnswer := e.Solution(lab.Root)
+		require.NoError(t, errors.Join(noStarter, noAnswer))
+		if e.Steps == nil {
+			return []userlock.Files{starter}
+		}
+		return []userlock.Files{starter, answer}
+	}
+	together := lab.buildExercises(t.Context(), versions)
+	defer together.Remove()
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		for _, e := range workshop.All() {
+			for _, files := range versions(e) {
+				judged, err := e.Run(t.Context(), lab.Root, workshop.Request{Files: files, Together: together})
+				require.NoError(t, err)
+				text := lab.exerciseResult(e, workshop.Request{}, judged, wayOn{again: "make next", next: e.Next}, false)
+				requireFits(t, text, resultLines)
+				require.Contains(t, text, judged.Last().Verdict.Word())
+				if !judged.Done() {
+					require.Regexp(t, `(?s)`+e.Race+`.*\n +0s `, text, "it shows the run")
+				}
+				t.Log("\n" + text)
+			}
+		}
+	})
 }

@@ -15,11 +15,11 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	file := filepath.Join(lab.Root, "simulations", "shop", "exercise10", "handler.go")
 	write := func(text string) { require.NoError(t, os.WriteFile(file, []byte(text), 0o644)) }
 
-	text := lab.run(exitStatus(1), "exercise", "10")
+	text := lab.run(exitStatus(1), "exercise", "10", "", showAll)
 	require.Contains(t, text, "@Transactional")
 	require.Contains(t, text, "handler.go, line 27.")
 	require.Contains(t, text, "Exercise 14 adds it.")
-	timeline := text[strings.Index(text, "  0s"):strings.Index(text, "This is expected")]
+	timeline := text[strings.Index(text, "  0s"):strings.Index(text, "\nThis is expected")]
 	schedule := regexp.MustCompile(`make exercise10 SCHEDULE=(\S+)`).FindStringSubmatch(text)
 	require.NotNil(t, schedule, text)
 	require.Contains(t, lab.run(exitStatus(1), "exercise", "10", schedule[1]), timeline)
@@ -27,7 +27,7 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	starter, err := os.ReadFile(file)
 	require.NoError(t, err)
 	write(strings.Replace(string(starter), "lock := ", "println(order.Buyer); lock := ", 1))
-	require.Regexp(t, `printed in this run:\n\n(  Ann\n  Bob|  Bob\n  Ann)\n\n`, lab.run(exitStatus(1), "exercise", "10"))
+	require.Regexp(t, `printed in this run:\n(  Ann\n  Bob|  Bob\n  Ann)\n`, lab.run(exitStatus(1), "exercise", "10", "", showAll))
 
 	write("package exercise\n")
 	require.Contains(t, lab.run(exitStatus(1), "exercise", "10"), "the exercise needs func Buy(")
@@ -36,7 +36,7 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	require.NoError(t, err)
 	onWindows := "\ufeff" + strings.ReplaceAll(string(answer), "\n", "\r\n")
 	write(onWindows)
-	require.Equal(t, handlerExercise.same+"\n", lab.run(nil, "compare", "10"))
+	require.Equal(t, "In Buy, your code is the same as the answer, except for comments.\n", lab.run(nil, "compare", "10"))
 
 	write(strings.Replace(onWindows, "lock := ", "println(order.Buyer); lock := ", 1))
 	text = lab.run(nil, "exercise", "10")

@@ -75,11 +75,12 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 
 	text := run(exitStatus(1), "exercise", "3")
 	require.Contains(t, text, "  BROKEN  gc-pause\n")
+	require.Contains(t, run(exitStatus(1), "exercise", "3", "", showAll), "  holds   misdelete\n")
 	require.Contains(t, text, "12s DEL -> 1                   |                          -    <- was B's")
 	require.Contains(t, text, "This is expected, because you have not changed the lock yet.")
 	require.Contains(t, text, "  Again:  make exercise3 RACE=gc-pause\n  A hint: make hint3\n")
 	require.NotContains(t, text, "every interleaving", "later steps must not run")
-	story := text[strings.Index(text, "    clock"):strings.Index(text, "owner-only means")]
+	story := strings.TrimSpace(text[strings.Index(text, "    clock"):strings.Index(text, "owner-only means")])
 	require.Contains(t, run(exitStatus(1), "exercise", "3", "gc-pause"), story, "a replay must print the same run")
 
 	for _, e := range workshop.All() { // hints are printed completely
@@ -88,12 +89,12 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 		for i, hint := range hints {
 			printed := run(nil, "hint", fmt.Sprint(e.Number), fmt.Sprint(i+1))
 			printed, _, _ = strings.Cut(printed, "\nNext: make hint")
-			require.Equal(t, strings.Fields(plain.Replace(hint)), strings.Fields(printed))
+			require.Equal(t, strings.Fields(plain.Replace(hint)), strings.Fields(strings.ReplaceAll(printed, "`", "")))
 		}
 	}
 
 	write("lock.go", "package exercise\n\nfunc New( {}\n")
-	require.Regexp(t, `^stage3_lua.exercise.lock.go:3:\d+: .*\n$`, run(exitStatus(1), "exercise", "3"), "only the output of the compiler")
+	require.Regexp(t, `(?m)^stage3_lua.exercise.lock.go:3:\d+: `, run(exitStatus(1), "exercise", "3"))
 
 	right, err := workshop.Exercises()[2].Solution(lab.Root)
 	require.NoError(t, err)
@@ -105,7 +106,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	require.Contains(t, text, noOrphanMeans())
 	require.NotContains(t, text, "Not tried", "leases end in this exercise")
 	require.NotContains(t, text, "clock")
-	require.Equal(t, "Your lock is the same as the answer, except for comments.\n", run(nil, "compare", "3"))
+	require.Equal(t, "In Unlock, your code is the same as the answer, except for comments.\n", run(nil, "compare", "3"))
 	require.Contains(t, run(nil, "exercise", "3", "gc-pause"), "unlock.lua -> not ours")
 	require.Contains(t, run(nil, "exercise", "3", "AAtBAB"), "clock")
 	require.Contains(t, run(exitStatus(1), "exercise", "3", "AAAAAA"), "is not enabled there")
@@ -116,7 +117,6 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	require.Contains(t, run(nil, "reset", "3"), "nothing to reset")
 	text = run(nil, "compare", "3")
 	require.Contains(t, text, "+   return unlockScript.Run(")
-	require.Contains(t, text, "The function explain is in input.go.")
 }
 
 // An answer with SetNX is correct. No lease ends before exercise 3, and the output says so.
@@ -127,7 +127,7 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	require.NoError(t, err)
 	answer := string(right["lock.go"])
 	require.NoError(t, os.WriteFile(file, []byte(answer), 0o644))
-	require.Equal(t, "Your lock is the same as the answer, except for comments.\n", lab.run(nil, "compare", "2"))
+	require.Equal(t, "In TryLock, Unlock, your code is the same as the answer, except for comments.\n", lab.run(nil, "compare", "2"))
 
 	set := regexp.MustCompile(`(?s)owner, err := l.client.Do.*?\n}`)
 	require.Regexp(t, set, answer)
@@ -137,7 +137,6 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	require.Contains(t, text, "Not tried: a lease that ends while its holder is slow.")
 	require.Contains(t, text, noOrphanMeans())
 	text = lab.run(nil, "compare", "2")
-	require.NotContains(t, text, "explain", "the changes do not show it")
 	require.Contains(t, text, "as good as the answer")
 	require.Contains(t, strings.Join(strings.Fields(text), " "), "(a key of another type; a command sent twice)")
 
@@ -147,22 +146,20 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	require.NotContains(t, text, "also correct")
 }
 
-// A lock without Context survives the race of exercise 5, and the explorer finds a schedule that breaks it.
+// A waiter that does not wait for its subscription survives the races, and the explorer finds a schedule that breaks it.
 func TestExerciseReplaysSchedule(t *testing.T) {
 	lab := copyLab(t)
-	right, err := workshop.Exercises()[4].Solution(lab.Root)
+	right, err := workshop.Exercises()[3].Solution(lab.Root)
 	require.NoError(t, err)
-	right["lock.go"] = bytes.Replace(right["lock.go"], []byte("(l *Lock) Context()"), []byte("(l *Lock) context()"), 1)
-	for name, text := range right {
-		require.NoError(t, os.WriteFile(filepath.Join(lab.Root, "stage5_renewal", "exercise", name), text, 0o644))
-	}
-	text := lab.run(exitStatus(1), "exercise", "5")
-	require.Contains(t, text, "  BROKEN  every interleaving of 2 processes, up to 1 expiry, no fault\n")
-	require.Contains(t, text, "told means: ")
-	story := text[strings.Index(text, "    clock"):strings.Index(text, "told means")]
-	schedule := regexp.MustCompile(`make exercise5 SCHEDULE=(\w+)`).FindStringSubmatch(text)
+	hasty := bytes.Replace(right["lock.go"], []byte("ChannelWithSubscriptions()"), []byte("Channel()"), 1)
+	require.NoError(t, os.WriteFile(filepath.Join(lab.Root, "stage4_blocking", "exercise", "lock.go"), hasty, 0o644))
+	text := lab.run(exitStatus(1), "exercise", "4", "", showAll)
+	require.Contains(t, text, "  BROKEN  every interleaving of 2 processes, no expiry, up to 1 delay\n")
+	require.Contains(t, text, "bounded-wait means: ")
+	story := strings.TrimSpace(text[strings.Index(text, "    clock"):strings.Index(text, "bounded-wait means")])
+	schedule := regexp.MustCompile(`make exercise4 SCHEDULE=(\w+)`).FindStringSubmatch(text)
 	require.NotNil(t, schedule, text)
-	require.Contains(t, lab.run(exitStatus(1), "exercise", "5", schedule[1]), story, "a replay must print the same run")
+	require.Contains(t, lab.run(exitStatus(1), "exercise", "4", schedule[1]), story, "a replay must print the same run")
 }
 
 func TestExerciseProgress(t *testing.T) {
@@ -198,7 +195,7 @@ func TestWatchJudgesEveryChange(t *testing.T) {
 		for lines.Scan() && !strings.Contains(lines.Text(), text) {
 		}
 	}
-	waitFor("Exercise 1  BROKEN  crash-before-expire") // at the end, where it stays on the screen
+	waitFor("BROKEN  crash-before-expire")
 	waitFor("waiting for a change")
 	right, err := workshop.Exercises()[0].Solution(lab.Root)
 	require.NoError(t, err)

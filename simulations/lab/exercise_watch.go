@@ -9,7 +9,6 @@ import (
 
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
 )
 
@@ -50,27 +49,10 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 		if isTerminal(l.Out) {
 			fmt.Fprint(l.Out, "\x1b[2J\x1b[H") // clear it
 		}
-		fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), l.colours))
-		fmt.Fprint(l.Out, "\n"+l.colours.Verdicts(exerciseVerdict(e, judged))+"\n")
+		view := l.viewOf(e, workshop.Request{}, judged, usualWayOn(e))
+		view.lines-- // for the next line
+		fmt.Fprint(l.Out, l.taskAbove(view, l.colours), l.resultText(view, l.colours))
 		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), i18n.Text("waiting for a change (Ctrl-C ends this)"))
 	}
 	return nil
-}
-
-// exerciseVerdict repeats the verdict in one line, because the beginning of a long result scrolls off the screen.
-func exerciseVerdict(e workshop.Exercise, j userlock.Judged) string {
-	line := i18n.Sprintf("Exercise %d", e.Number)
-	if done := stepsDone(e, j); done < len(e.Steps) && j.Compiler == "" {
-		line = i18n.Sprintf("Exercise %d, step %d of %d", e.Number, done+1, len(e.Steps))
-	}
-	result := failedStep(e, j)
-	switch last := j.Last(); {
-	case j.Done():
-		result = i18n.Text("done")
-	case j.Ran() && last.Verdict == verdict.Broken:
-		result = verdict.Broken.Word() + "  " + result
-	case j.Ran() && last.Step != "":
-		result = i18n.Text("not judged") + "  " + result
-	}
-	return line + "  " + result
 }

@@ -43,7 +43,7 @@ func (s *session) handlerSteps(start func(process int) any) (steps []step, err e
 		steps = append(steps, step{Finding{Step: situation.Name}, func(f Finding) Finding {
 			result, err := exercise.Check(s.t, handler, situation, schedule)
 			if err == nil {
-				f.Message = shopcheck.Timeline(result)
+				f.Message, f.Trace = shopcheck.Timeline(result), result.Trace
 			}
 			return f.with(shopcheck.Report(result, err))
 		}})

@@ -132,6 +132,7 @@ type Finding struct {
 	Asked     string          // the line that checks the rule: "contract/common.go:120"
 	Message   string          // of a step without a run: what a rule expected and what happened, or how the process ended
 	Run       *verdict.Report // the run that decides; nil: there is none
+	Trace     trace.Trace     // of a handler's run, which Message draws
 
 	Transcript string // of a broken rule: see contract.Failure
 	Admitted   bool   // likewise

@@ -153,17 +153,17 @@ func failUntil(end time.Time) clienthook.Hook {
 	}
 }
 
-// columns is the width of a timeline: a terminal, without the indent of a code block.
-const columns = 76
+// Columns is the width of a timeline: a terminal, without the indent of a code block.
+const Columns = 76
 
 // Timeline draws a run, and ends with its damage if there is any.
 func Timeline(r appcheck.Result) string {
-	text := drawing.Rows(r.Trace, columns)
+	text := drawing.Rows(r.Trace, Columns)
 	if r.Failure != "" {
 		text += "\n"
 	}
 	for line := range strings.Lines(r.Failure) {
-		text += drawing.Fill(columns, line)
+		text += drawing.Fill(Columns, line)
 	}
 	return text
 }

@@ -1,0 +1,62 @@
+package lab
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/workshop"
+)
+
+// ownDesign shares no private name and no file with the answers.
+var ownDesign = userlock.Files{
+	"mine.go": []byte(`package exercise
+
+func (l *Lock) TryLock() { l.grab() }
+func (l *Lock) grab()    {}
+func (l *Lock) Lock()    { l.TryLock() }
+func (l *Lock) Unlock()  { l.letGo() }
+func (l *Lock) unused()  {}
+func Buy()               {}
+`),
+	"other.go": []byte(`package exercise
+
+//go:embed free.lua
+var source string
+
+func (l *Lock) letGo() { run(source) }
+`),
+	"free.lua": []byte("return 42 -- a comment\n"),
+}
+
+func comparedCode(t *testing.T, e workshop.Exercise, files userlock.Files) string {
+	lab := newLab(t)
+	answer, err := e.Solution(lab.Root)
+	require.NoError(t, err)
+	c, err := lab.newComparison(e, files, answer)
+	require.NoError(t, err)
+	return markdown.Render(c.text(comparedLines), false)
+}
+
+func TestComparisonFitsTwoScreens(t *testing.T) {
+	for _, e := range workshop.All() {
+		starter, err := e.Starter(newLab(t).Root)
+		require.NoError(t, err)
+		for _, files := range []userlock.Files{starter, ownDesign, {}} {
+			text := comparedCode(t, e, files)
+			require.Contains(t, text, "func ")
+			requireFits(t, text, comparedLines)
+		}
+	}
+}
+
+func TestComparisonFollowsTheReadersOwnNames(t *testing.T) {
+	acquires, releases := comparedCode(t, workshop.Exercises()[0], ownDesign), comparedCode(t, workshop.Exercises()[2], ownDesign)
+	require.Regexp(t, `(?s)TryLock\(\).*Lock\) grab\(\).*SetNX`, acquires)
+	require.Regexp(t, `(?s)"SET".*Del\(`, comparedCode(t, workshop.Exercises()[1], ownDesign), "a shortened answer keeps its commands")
+	require.NotRegexp(t, `Unlock|letGo|unused`, acquires)
+	require.Regexp(t, `(?s)Unlock\(\).*Lock\) letGo\(\).*return 42\n.*'DEL'`, releases)
+	require.NotRegexp(t, `TryLock|grab|unused|comment`, releases)
+}

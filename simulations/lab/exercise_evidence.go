@@ -1,0 +1,132 @@
+package lab
+
+import (
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
+)
+
+// outcome shows the run that decides, or says why there is none.
+func outcome(kind exerciseKind, j userlock.Judged, colours markdown.Colours) []part {
+	switch {
+	case j.Compiler != "":
+		return []part{beginning(evidence, 2, foldLines(markdown.Width-2, j.Compiler))}
+	case j.Reason != "":
+		return []part{noResult(j.Reason)}
+	case j.Crash == "":
+		return kind.run(j.Last(), colours)
+	}
+	sentence, fatal := j.CrashParts()
+	parts := []part{beginning(evidence, 3, paragraphs(sentence))}
+	if rule := j.Last().Rule; rule != "" {
+		parts = append(parts, optional(evidence, paragraphs(i18n.Sprintf("The rule that was checked: %s", rule))))
+	}
+	return append(parts, beginning(evidence, 1, quoted(fatal)))
+}
+
+func noResult(reason string) part {
+	return beginning(evidence, 3, paragraphs(i18n.Sprintf("The judge has no result: %s.", reason)))
+}
+
+// printed shows what the reader's code has printed.
+func printed(kind exerciseKind, j userlock.Judged) part {
+	if strings.TrimSpace(j.Printed) == "" {
+		return fixed("")
+	}
+	lines := slices.Collect(strings.Lines(j.Printed))
+	if len(lines) > printedLines {
+		lines = append(lines[:printedLines], "…\n")
+	}
+	return beginning(evidence, 2, paragraphs(i18n.Lookup(kind.printed))+quoted(strings.Join(lines, "")))
+}
+
+const printedLines = 10
+
+// violation shows the run of a lock, and the rule or the promise that it breaks.
+func violation(f userlock.Finding, colours markdown.Colours) []part {
+	switch {
+	case f.Rule != "":
+		parts := []part{beginning(essential, 2, paragraphs(i18n.Sprintf("The rule: %s", f.Rule))), lockRun(f, colours), transcript(f.Transcript)}
+		if f.Asked != "" {
+			parts = append(parts, optional(background, paragraphs(i18n.Sprintf("The check is in simulations/%s.", f.Asked))))
+		}
+		return parts
+	case f.Invariant.Meaning() != "":
+		meaning := f.Invariant.Meaning()
+		if f.Run != nil {
+			meaning = f.Invariant.MeaningIn(f.Run.Trace)
+		}
+		return []part{lockRun(f, colours), optional(helpful, paragraphs(i18n.Sprintf("%s means: %s", f.Invariant, meaning)))}
+	case f.Verdict == verdict.NotJudged && f.Run != nil && f.Run.Lacks != "":
+		return []part{fixed(paragraphs(i18n.Sprintf("The simulated Redis does not support %s. Solve the exercise without that.", f.Run.Lacks)))}
+	}
+	return []part{lockRun(f, colours)}
+}
+
+// lockRun shows the timeline of a finding, if it has one, and its sentences.
+func lockRun(f userlock.Finding, colours markdown.Colours) part {
+	if f.Run == nil || len(f.Run.Trace) == 0 || !strings.Contains(f.Story, drawing.Lanes(f.Run.Shown())) {
+		return beginning(evidence, 3, quoted(f.Story))
+	}
+	shown := f.Run.Shown()
+	sentences := strings.Replace(f.Story, drawing.Lanes(shown), "", 1)
+	return timeline(func(lines int) string { return drawing.ShortLanes(shown, lines) }, sentences, colours)
+}
+
+// sales shows the run of a situation, or says why there is none.
+func sales(f userlock.Finding, colours markdown.Colours) []part {
+	if f.Reason != "" {
+		return []part{noResult(f.Reason)}
+	}
+	if f.Run == nil {
+		return nil
+	}
+	draw := func(lines int) string { return drawing.ShortRows(f.Trace, shopcheck.Columns, lines) }
+	return []part{timeline(draw, f.Run.Violation.Text, colours)}
+}
+
+// timeline is a drawing with the sentences below it. These can quote a long error, and then get a third of the lines.
+func timeline(draw func(lines int) string, sentences string, colours markdown.Colours) part {
+	below := beginning(evidence, 2, quoted(strings.TrimSpace(sentences)))
+	return part{evidence, func(lines int) string {
+		text := below.text(max(lines/3, lines-height(draw(allLines))))
+		return codeLines(draw(lines-height(text)), colours) + text
+	}}
+}
+
+// transcript shows the commands of a broken rule. It loses the earliest first, because the rule breaks at the end.
+func transcript(text string) part {
+	if text == "" {
+		return fixed("")
+	}
+	title, commands := paragraphs(i18n.Text("The last commands, replies and results:")), slices.Collect(strings.Lines(text))
+	return part{evidence, func(lines int) string {
+		for i := range commands {
+			form := title + codeLines(foldTranscript(strings.Join(commands[i:], "")), false)
+			if height(form) <= lines {
+				return form
+			}
+		}
+		return beginning(evidence, 3, title+quoted(commands[len(commands)-1])).text(lines)
+	}}
+}
+
+// foldTranscript continues long lines below their command, because their end has the reply.
+func foldTranscript(transcript string) (text string) {
+	const indent = len("    0s A    ")
+	for line := range strings.Lines(transcript) {
+		if drawing.Width(line) <= markdown.Width-2 {
+			text += line
+			continue
+		}
+		folded := strings.TrimSuffix(drawing.Fill(markdown.Width-4-indent, line[indent:]), "\n")
+		text += line[:indent] + strings.ReplaceAll(folded, "\n", "\n"+strings.Repeat(" ", indent+2)) + "\n"
+	}
+	return text
+}
