@@ -1,6 +1,6 @@
 // Exercise 4: wake a waiter on release.
 //
-// The method `Lock(ctx context.Context, ttl time.Duration) error` waits until it has acquired the
+// The method Lock(ctx context.Context, ttl time.Duration) error waits until it has acquired the
 // lock for ttl. Make it work in two steps.
 //
 //  1. Be prompt. A waiter acquires the lock within half a second of Unlock, however long it has

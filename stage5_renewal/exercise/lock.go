@@ -1,7 +1,7 @@
 // Exercise 5: renew the lease, and report its loss.
 //
 // The work can take longer than the lease, so a goroutine must renew it: the watchdog. The method
-// `Context() context.Context` returns the context for the work. While no lock is held, it has ended
+// Context() context.Context returns the context for the work. While no lock is held, it has ended
 // with cause ErrNotHeld. The rules of exercises 3 and 4 still apply, but Lock may poll.
 //
 //  1. Renew. Every third of the TTL, set the TTL of the key again, but only if the key still has
