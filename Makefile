@@ -201,8 +201,9 @@ READS_play-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP MOVES ACTORS EXPIRIES FAULTS P
 READS_report-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP ACTORS EXPIRIES FAULTS PROMISES
 READS_bench := SAVE
 
+# STAGE moves the bookmark, so it does not count in the environment. If it is typed in another spelling, its origin is "override".
 next: lab
-	@$(LAB) next "$$STAGE"
+	@$(LAB) next "$(if $(filter environment,$(origin STAGE)),,$$STAGE)"
 
 stage%: lab
 	@$(LAB) lesson "$*" "$$SHOW"

@@ -32,6 +32,22 @@ func TestCopiedCommandsKeepTheirValues(t *testing.T) {
 	}
 }
 
+// Build systems often export STAGE. It must not move the bookmark.
+func TestNextTakesStageOnlyFromTheCommandLine(t *testing.T) {
+	if _, err := exec.LookPath("make"); err != nil {
+		t.Skip("make is not installed")
+	}
+	for arguments, want := range map[string]string{"next": "[next][]", "-e next": "[next][]", "next STAGE=3": "[next][3]"} {
+		for _, exported := range []string{"", "2", "production"} {
+			run := exec.Command("sh", "-c", "STAGE="+exported+` make --no-print-directory --old-file=lab LAB="printf '[%s]'" `+arguments)
+			run.Dir = "../.."
+			output, err := run.CombinedOutput()
+			require.NoError(t, err, "%s", output)
+			require.Equal(t, want, string(output), "STAGE=%s make %s", exported, arguments)
+		}
+	}
+}
+
 func TestFold(t *testing.T) {
 	require.Equal(t, "Again: make replay STAGE=2", Fold(26, "Again: ", "make replay STAGE=2"))
 	require.Equal(t, "Again: make replay STAGE=2 \\\n    SCHEDULE=AB", Fold(30, "Again: ", "make replay STAGE=2 SCHEDULE=AB"))

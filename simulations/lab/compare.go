@@ -41,7 +41,7 @@ func (l *Lab) compare(args arguments) error {
 	return l.print(c.text(comparedLines) + quality + l.pointToStage(e))
 }
 
-// comparedLines leaves some lines of two screens for the remarks.
+// comparedLines limits the code, and leaves some lines of two screens for the remarks.
 const comparedLines = 42
 
 // answerFile returns the path of the whole answer.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/excerpt"
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
@@ -17,10 +18,10 @@ import (
 // comparison has the code that an exercise is about. That is what the answer changes in the starter, and in the reader's
 // lock, whose private names are unknown, all that the same exported functions use.
 type comparison struct {
-	entries       []string              // the exported functions that use changed
-	changed       []excerpt.Declaration // of the answer
-	yours, answer []excerpt.Declaration // all that the entries use
-	starter       []excerpt.Declaration
+	entries       []string                   // the exported functions that use changed
+	changed       []declarations.Declaration // of the answer
+	yours, answer []declarations.Declaration // all that the entries use
+	starter       []declarations.Declaration
 	answerFile    string
 }
 
@@ -35,95 +36,70 @@ func (l *Lab) newComparison(e workshop.Exercise, files, answerFiles userlock.Fil
 	if err := errors.Join(badStarter, badAnswer, badFiles); err != nil {
 		return comparison{}, err
 	}
-	inStarter := func(d excerpt.Declaration) bool { return slices.Equal(linesOf(starter, d.Name), d.Lines) }
+	inStarter := func(d declarations.Declaration) bool { return slices.Equal(linesOf(starter, d.Name), d.Lines) }
 	c := comparison{starter: starter, answerFile: l.answerFile(e)}
 	for _, d := range answer {
-		if d.Entry && len(slices.DeleteFunc(excerpt.Reached(answer, d.Name), inStarter)) > 0 {
+		if d.Entry && len(slices.DeleteFunc(declarations.Reached(answer, d.Name), inStarter)) > 0 {
 			c.entries = append(c.entries, d.Name)
 		}
 	}
-	c.yours, c.answer = excerpt.Reached(yours, c.entries...), excerpt.Reached(answer, c.entries...)
+	c.yours, c.answer = declarations.Reached(yours, c.entries...), declarations.Reached(answer, c.entries...)
 	c.changed = slices.DeleteFunc(slices.Clone(c.answer), inStarter)
 	return c, nil
 }
 
 // ownDeclarations leaves out input.go, which all locks share, and the calls of its explain, which no exercise needs.
-func ownDeclarations(files userlock.Files) ([]excerpt.Declaration, error) {
+func ownDeclarations(files userlock.Files) ([]declarations.Declaration, error) {
 	own := userlock.Files{}
 	for name, text := range files {
 		if name != "input.go" {
 			own[name] = bytes.ReplaceAll(text, []byte("explain(err)"), []byte("err"))
 		}
 	}
-	return excerpt.Declarations(own)
+	return declarations.Parse(own)
 }
 
-// text returns the first of three forms that has at most that many lines: the changes, both versions, or else only the
-// answer.
+// text returns the changes from the reader's code to the answer, if they can be read in that many lines. Otherwise it
+// lists the answer, and says where the reader's code does the same job.
 func (c comparison) text(lines int) string {
 	diff := markdown.Diff(fmt.Sprintf("--- %s\n+++ %s\n", i18n.Text("yours"), c.answerFile) + c.diff())
 	if c.sameDesign() && height(diff) <= lines {
 		return diff
 	}
-	answer := c.shortAnswer(lines)
-	both := codeBlock(i18n.Text("yours"), c.yours) + "\n" + answer
-	switch {
-	case len(c.yours) == 0:
-		return answer
-	case height(both) <= lines:
-		return both
+	shown, omitted := slices.Clone(c.changed), []string{}
+	for len(shown) > 1 && height(c.answerBlock(shown)) > lines {
+		least := slices.MinFunc(shown, func(a, b declarations.Declaration) int { return c.countNew(a) - c.countNew(b) })
+		shown = slices.DeleteFunc(shown, func(d declarations.Declaration) bool { return d.Name == least.Name })
+		omitted = append(omitted, least.Name)
 	}
-	return answer + "\n" + i18n.Sprintf("Compare this with your %s.", c.places()) + "\n"
+	text := c.answerBlock(shown) + "\n"
+	if len(omitted) > 0 {
+		text += i18n.Sprintf("The answer has smaller changes in %s.", strings.Join(omitted, ", ")) + "\n"
+	}
+	if len(c.yours) > 0 {
+		text += i18n.Sprintf("Compare this with your %s.", c.places()) + "\n"
+	}
+	return text
 }
 
-// shortAnswer lists what the answer changes. While that is too long, it takes the declaration with the fewest new lines,
-// and reduces it to these; if that is not enough, to its first line.
-func (c comparison) shortAnswer(lines int) string {
-	shown := slices.Clone(c.changed)
-	order := make([]*excerpt.Declaration, len(shown))
-	for i := range shown {
-		order[i] = &shown[i]
+// answerBlock lists whole declarations of the answer below the name of its file.
+func (c comparison) answerBlock(shown []declarations.Declaration) string {
+	var listings []string
+	for _, d := range shown {
+		listings = append(listings, listing(d))
 	}
-	slices.SortStableFunc(order, func(a, b *excerpt.Declaration) int { return c.countNew(*a) - c.countNew(*b) })
-	firstLine := func(d excerpt.Declaration) []string { return []string{d.Lines[0], omission} }
-	for _, shorten := range []func(excerpt.Declaration) []string{c.newLines, firstLine} {
-		for _, d := range order[:len(order)-1] { // the last one is what the exercise is about
-			if height(codeBlock(c.answerFile, shown)) > lines && len(d.Lines) > 2 {
-				d.Lines = shorten(*d)
-			}
-		}
-	}
-	return codeBlock(c.answerFile, shown)
+	return "# " + c.answerFile + "\n" + markdown.FoldCode(markdown.Fence("go", strings.Join(listings, "\n")))
 }
-
-const omission = "\t…\n"
 
 // countNew counts the lines of a declaration that the starter does not have.
-func (c comparison) countNew(d excerpt.Declaration) int {
+func (c comparison) countNew(d declarations.Declaration) int {
 	diff := excerpt.Diff(linesOf(c.starter, d.Name), d.Lines)
 	return len(slices.DeleteFunc(diff, func(line string) bool { return line[0] != '+' }))
 }
 
-// newLines returns the first line of a declaration, and those that the starter does not have, each with its neighbours.
-func (c comparison) newLines(d excerpt.Declaration) (lines []string) {
-	diff := excerpt.Diff(linesOf(c.starter, d.Name), d.Lines)
-	diff = slices.DeleteFunc(diff, func(line string) bool { return line[0] == '-' })
-	for _, line := range excerpt.WithContext(diff, 1) {
-		if line == "  …\n" {
-			lines = append(lines, omission)
-		} else {
-			lines = append(lines, line[len("+ "):])
-		}
-	}
-	if lines == nil { // the answer only removes lines
-		return d.Lines
-	}
-	return lines
-}
-
 // sameDesign reports whether the reader's code has the functions of the answer, so that their changes can be read.
 func (c comparison) sameDesign() bool {
-	return !slices.ContainsFunc(c.answer, func(d excerpt.Declaration) bool {
+	return !slices.ContainsFunc(c.answer, func(d declarations.Declaration) bool {
 		return strings.HasPrefix(listing(d), "func ") && linesOf(c.yours, d.Name) == nil
 	})
 }
@@ -151,7 +127,7 @@ func (c comparison) places() string {
 	return strings.Join(places, ", ")
 }
 
-func linesOf(all []excerpt.Declaration, name string) (lines []string) {
+func linesOf(all []declarations.Declaration, name string) (lines []string) {
 	for _, d := range all {
 		if d.Name == name {
 			lines = append(lines, d.Lines...)
@@ -160,12 +136,4 @@ func linesOf(all []excerpt.Declaration, name string) (lines []string) {
 	return lines
 }
 
-func listing(d excerpt.Declaration) string { return strings.Join(d.Lines, "") }
-
-func codeBlock(title string, all []excerpt.Declaration) string {
-	code := ""
-	for _, d := range all {
-		code += listing(d)
-	}
-	return "# " + title + "\n" + markdown.FoldCode(markdown.Fence("go", code))
-}
+func listing(d declarations.Declaration) string { return strings.Join(d.Lines, "") }

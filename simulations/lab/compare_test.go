@@ -47,16 +47,26 @@ func TestComparisonFitsTwoScreens(t *testing.T) {
 		for _, files := range []userlock.Files{starter, ownDesign, {}} {
 			text := comparedCode(t, e, files)
 			require.Contains(t, text, "func ")
-			requireFits(t, text, comparedLines)
+			requireFits(t, text, comparedLines+4)
 		}
 	}
 }
 
-func TestComparisonFollowsTheReadersOwnNames(t *testing.T) {
+func TestComparisonWithAnotherDesignNamesItsPlaces(t *testing.T) {
 	acquires, releases := comparedCode(t, workshop.Exercises()[0], ownDesign), comparedCode(t, workshop.Exercises()[2], ownDesign)
-	require.Regexp(t, `(?s)TryLock\(\).*Lock\) grab\(\).*SetNX`, acquires)
-	require.Regexp(t, `(?s)"SET".*Del\(`, comparedCode(t, workshop.Exercises()[1], ownDesign), "a shortened answer keeps its commands")
+	require.Regexp(t, `(?s)SetNX.*TryLock \(mine.go:3\)`, acquires)
 	require.NotRegexp(t, `Unlock|letGo|unused`, acquires)
-	require.Regexp(t, `(?s)Unlock\(\).*Lock\) letGo\(\).*return 42\n.*'DEL'`, releases)
-	require.NotRegexp(t, `TryLock|grab|unused|comment`, releases)
+	require.Regexp(t, `(?s)'DEL'.*Unlock \(mine.go:6\)`, releases)
+	require.NotRegexp(t, `TryLock|grab|unused`, releases)
+
+	long := comparedCode(t, workshop.Exercises()[1], ownDesign)
+	require.Regexp(t, `(?s)"SET".*\n  }\n\n  func .*Del\(.*\n  }\n.*Unlock`, long, "it has whole functions, and names the others")
+	require.NotContains(t, long, "…")
+}
+
+func TestComparisonWithTheSameDesignShowsTheChanges(t *testing.T) {
+	e := workshop.Exercises()[0]
+	starter, err := e.Starter(newLab(t).Root)
+	require.NoError(t, err)
+	require.Regexp(t, `(?m)^ +-.*PEXPIRE(?s:.*)^ +\+.*SetNX`, comparedCode(t, e, starter))
 }

@@ -49,21 +49,11 @@ const showAll = "all"
 
 // wayOn has the commands with which the result of an exercise ends.
 type wayOn struct {
-	again string // checks an unsolved exercise again; "": the command that repeats the failed check
-	next  string // follows a solved exercise; "": the caller goes on by itself
+	closing string // the last sentence below an unsolved exercise, in Markdown; "": a command repeats the failed check
+	next    string // follows a solved exercise; "": the caller goes on by itself
 }
 
 func usualWayOn(e workshop.Exercise) wayOn { return wayOn{next: e.Next} }
-
-// judgeExercise judges the whole exercise, and prints its result without the task.
-func (l *Lab) judgeExercise(e workshop.Exercise, way wayOn) (solved bool, err error) {
-	judged, err := l.runExercise(e, workshop.Request{})
-	if err != nil {
-		return false, err
-	}
-	fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, way, l.colours))
-	return judged.Done(), nil
-}
 
 // runExercise judges the reader's code. Ctrl-C ends it with the error interrupted.
 func (l *Lab) runExercise(e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {

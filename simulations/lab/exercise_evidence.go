@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/markdown"
@@ -17,6 +18,8 @@ func outcome(kind exerciseKind, j userlock.Judged, colours markdown.Colours) []p
 	switch {
 	case j.Compiler != "":
 		return []part{beginning(evidence, 2, foldLines(markdown.Width-2, j.Compiler))}
+	case j.Cause == cause.MissingMethod: // the advice says all
+		return nil
 	case j.Reason != "":
 		return []part{noResult(j.Reason)}
 	case j.Crash == "":
@@ -31,7 +34,7 @@ func outcome(kind exerciseKind, j userlock.Judged, colours markdown.Colours) []p
 }
 
 func noResult(reason string) part {
-	return beginning(evidence, 3, paragraphs(i18n.Sprintf("The judge has no result: %s.", reason)))
+	return beginning(evidence, 3, paragraphs(i18n.Sprintf("The check has no result: %s.", reason)))
 }
 
 // printed shows what the reader's code has printed.
@@ -71,12 +74,12 @@ func violation(f userlock.Finding, colours markdown.Colours) []part {
 
 // lockRun shows the timeline of a finding, if it has one, and its sentences.
 func lockRun(f userlock.Finding, colours markdown.Colours) part {
-	if f.Run == nil || len(f.Run.Trace) == 0 || !strings.Contains(f.Story, drawing.Lanes(f.Run.Shown())) {
-		return beginning(evidence, 3, quoted(f.Story))
+	if f.Run != nil {
+		if shown, sentences := f.Run.Parts(); len(shown) > 0 {
+			return timeline(func(lines int) string { return drawing.ShortLanes(shown, lines) }, f.Message+"\n"+sentences, colours)
+		}
 	}
-	shown := f.Run.Shown()
-	sentences := strings.Replace(f.Story, drawing.Lanes(shown), "", 1)
-	return timeline(func(lines int) string { return drawing.ShortLanes(shown, lines) }, sentences, colours)
+	return beginning(evidence, 3, quoted(f.Story))
 }
 
 // sales shows the run of a situation, or says why there is none.

@@ -9,6 +9,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
@@ -89,6 +90,8 @@ func failedStep(e workshop.Exercise, j userlock.Judged) string {
 		return i18n.Text("does not compile")
 	case j.Crash != "":
 		return i18n.Text("ends the process")
+	case j.Cause == cause.MissingMethod:
+		return i18n.Text("lacks a method")
 	case j.Reason != "", last.Step == "":
 		return i18n.Text("not judged")
 	case j.Done():
@@ -106,10 +109,7 @@ func (l *Lab) reset(args arguments) error {
 	if err != nil {
 		return err
 	}
-	check, err := l.noteReset(e)
-	if err != nil {
-		return err
-	}
+	check := l.checkCommand(e)
 	files, noFiles := e.ReaderFiles(l.Root)
 	starter, noStarter := e.Starter(l.Root)
 	if noFiles == nil && noStarter == nil && maps.EqualFunc(files, starter, slices.Equal) {

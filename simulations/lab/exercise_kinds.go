@@ -63,8 +63,6 @@ func checkLine(e workshop.Exercise, f userlock.Finding) string {
 	case f.Verdict == "":
 		result = i18n.Text("ended")
 	case f.Verdict != verdict.Holds:
-	case f.Rules == 1:
-		check = i18n.Sprintf("%s, 1 rule", check)
 	case f.Rules > 1:
 		check = i18n.Sprintf("%s, %d rules", check, f.Rules)
 	case f.Schedules > 0:

@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,7 +36,7 @@ func (l *Lab) viewOf(e workshop.Exercise, request workshop.Request, j userlock.J
 	if request.Race+request.Schedule != "" {
 		return exerciseView{Exercise: e, Judged: j, lines: allLines, onlyRun: true}
 	}
-	return exerciseView{Exercise: e, Judged: j, way: way, lines: resultLines, withTask: way.again == "" && e.Untouched(l.Root, j.Files)}
+	return exerciseView{Exercise: e, Judged: j, way: way, lines: resultLines, withTask: way.closing == "" && e.Untouched(l.Root, j.Files)}
 }
 
 // printResult prints the task, if the view has it, and the result. A pager waits between them, and not within the result.
@@ -45,7 +44,7 @@ func (l *Lab) printResult(r exerciseView) {
 	task, text := l.taskAbove(r, l.colours), l.resultText(r, l.colours)
 	fmt.Fprint(l.Out, task)
 	if task != "" && l.pager != nil && !l.pager.Fits(text) {
-		l.pager.Pause()
+		l.pause()
 	}
 	fmt.Fprint(l.Out, text)
 }
@@ -61,9 +60,12 @@ func (l *Lab) taskAbove(r exerciseView, colours markdown.Colours) string {
 
 // resultText returns the result without the task.
 func (l *Lab) resultText(r exerciseView, colours markdown.Colours) string {
-	parts := l.resultParts(r, colours)
+	parts, closing := l.resultParts(r, colours), ""
+	if !r.Done() {
+		closing = paragraphs(r.way.closing)
+	}
 	closeWith := func(commands string) (string, bool) {
-		return fit(append(parts, fixed(markdown.Render(markdown.Fence("text", commands), false))), r.lines)
+		return fit(append(parts, fixed(markdown.Render(markdown.Fence("text", commands), false)+closing)), r.lines)
 	}
 	text, complete := closeWith(r.commands(true))
 	if !complete {
@@ -158,7 +160,10 @@ func (r exerciseView) commands(complete bool) string {
 	case r.Done():
 		return i18n.Sprintf("Compare: %s", commands.Make("compare", number)) + "\n" + i18n.Sprintf("Next:    %s", r.way.next) + "\n"
 	}
-	text := r.again() + "\n" + i18n.Sprintf("A hint: %s", commands.Make("hint", number)) + "\n"
+	text := i18n.Sprintf("A hint: %s", commands.Make("hint", number)) + "\n"
+	if r.way.closing == "" {
+		text = r.again() + "\n" + text
+	}
 	all := commands.Make("exercise", number, "", showAll)
 	switch {
 	case !complete:
@@ -172,7 +177,7 @@ func (r exerciseView) commands(complete bool) string {
 // again names the command that repeats the check. A schedule that is too long for one line appears only in a whole result.
 func (r exerciseView) again() string {
 	line := func(command string) string { return commands.Fold(markdown.Width-4, i18n.Text("Again:  "), command) }
-	replay := line(cmp.Or(r.way.again, commands.Make("exercise", fmt.Sprint(r.Number), r.Last().Replay())))
+	replay := line(commands.Make("exercise", fmt.Sprint(r.Number), r.Last().Replay()))
 	if r.lines != allLines && (height(replay) > 0 || drawing.Width(replay) > markdown.Width-2) {
 		return line(exerciseCommand(r.Exercise))
 	}
@@ -190,16 +195,25 @@ func stepsDone(e workshop.Exercise, j userlock.Judged) (n int) {
 	return n
 }
 
-// stepProgress names the last step of a divided exercise that is done, and the next one.
+// stepProgress names the last step of a divided exercise that is done, and the next one if that is what fails.
 func stepProgress(e workshop.Exercise, j userlock.Judged) (text string) {
 	done := stepsDone(e, j)
 	if done > 0 {
 		text = i18n.Sprintf("Step %d is done: %s.", done, i18n.Lookup(e.Steps[done-1].Title)) + " "
 	}
-	if done < len(e.Steps) {
+	if done < len(e.Steps) && !failsOutsideSteps(e, j) {
 		text += i18n.Sprintf("Step %d of %d is open: %s.", done+1, len(e.Steps), i18n.Lookup(e.Steps[done].Title))
 	}
 	return text
+}
+
+// failsOutsideSteps reports whether the failed check is one that the starter passes: the contract, or an earlier race.
+func failsOutsideSteps(e workshop.Exercise, j userlock.Judged) bool {
+	last := j.Last()
+	if last.Race != "" {
+		return slices.Contains(e.Earlier, last.Race)
+	}
+	return last.Step != "" && last.Group == 0 && last.Bounds == nil
 }
 
 func doneOrOpen(done bool) string {

@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
@@ -21,12 +23,38 @@ func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 	const transcript = "0.067s A    EVAL KEYS[1] = lock:{name} ARGV[1] = <token1> ARGV[2] = 200000000 (time.Duration) -> 1\n"
 	judged := userlock.Judged{Findings: []userlock.Finding{
 		{Step: "the rules of step 1", Verdict: verdict.Holds},
-		{Step: "the rules of step 2", Verdict: verdict.Broken, Rule: "A rule.", Story: "A story.\n", Transcript: transcript},
+		{Step: "the rules of step 2", Group: 2, Verdict: verdict.Broken, Rule: "A rule.", Story: "A story.\n", Transcript: transcript},
 	}}
 	text := newLab(t).exerciseResult(workshop.Exercises()[4], workshop.Request{}, judged, wayOn{}, false)
 	require.Contains(t, strings.Join(strings.Fields(text), " "), strings.Join(strings.Fields(transcript), " "))
 	require.Contains(t, text, "Step 1 is done: renew. Step 2 of 3 is open: stop.")
 	requireFits(t, text, resultLines)
+}
+
+func TestOnlyAFailedCheckOfAStepOpensIt(t *testing.T) {
+	for _, e := range workshop.Exercises()[3:5] {
+		progress := func(failed userlock.Finding) string {
+			failed.Verdict = verdict.Broken
+			return stepProgress(e, userlock.Judged{Findings: []userlock.Finding{failed}})
+		}
+		require.Empty(t, progress(userlock.Finding{Step: "the contract"}))
+		for _, race := range e.Earlier {
+			require.Empty(t, progress(userlock.Finding{Step: race, Race: race}), race)
+		}
+		for _, own := range []userlock.Finding{{Race: e.Race}, {Race: e.After[0]}, {Group: 1}, {Bounds: &explorer.Bounds{}}} {
+			own.Step = "a check"
+			require.NotEmpty(t, progress(own))
+		}
+	}
+}
+
+func TestAMissingMethodIsNamedOnce(t *testing.T) {
+	e, unjudged := workshop.Exercises()[3], userlock.Judged{Reason: "why"}
+	lacking := userlock.Judged{Reason: "REASON", Advice: "ADVICE", Cause: cause.MissingMethod}
+	text := newLab(t).exerciseResult(e, workshop.Request{}, lacking, usualWayOn(e), false)
+	require.Contains(t, text, lacking.Advice)
+	require.NotContains(t, text, lacking.Reason, "it would repeat the advice")
+	require.NotEqual(t, failedStep(e, unjudged), failedStep(e, lacking))
 }
 
 func requireFits(t *testing.T, text string, lines int) {
@@ -54,7 +82,7 @@ func TestTaskIsPrintedForTheStarter(t *testing.T) {
 		}
 		require.True(t, printsTask(workshop.Request{}, starter, usualWayOn(e)), e.Title)
 		require.False(t, printsTask(workshop.Request{}, userlock.Files{e.File(): []byte("package exercise")}, usualWayOn(e)), e.Title)
-		require.False(t, printsTask(workshop.Request{}, starter, wayOn{again: "make next"}), e.Title)
+		require.False(t, printsTask(workshop.Request{}, starter, wayOn{closing: "make next"}), e.Title)
 		require.False(t, printsTask(workshop.Request{Race: e.Race}, starter, usualWayOn(e)), e.Title)
 	}
 }
@@ -116,7 +144,7 @@ func TestStartersAndAnswersFitTheScreen(t *testing.T) {
 			for _, files := range versions(e) {
 				judged, err := e.Run(t.Context(), lab.Root, workshop.Request{Files: files, Together: together})
 				require.NoError(t, err)
-				text := lab.exerciseResult(e, workshop.Request{}, judged, wayOn{again: "make next", next: e.Next}, false)
+				text := lab.exerciseResult(e, workshop.Request{}, judged, wayOn{closing: "make next", next: e.Next}, false)
 				requireFits(t, text, resultLines)
 				require.Contains(t, text, judged.Last().Verdict.Word())
 				if !judged.Done() {

@@ -16,7 +16,7 @@ func shopExerciseTable([]string) (string, error) {
 	text := i18n.Text("| exercise | the handler |") + "\n|---|---|\n"
 	for _, e := range workshop.All() {
 		if e.IsHandler() {
-			text += fmt.Sprintf("| `%s` | %s |\n", exerciseCommand(e), i18n.Lookup(e.Mistake))
+			text += fmt.Sprintf("| %d | %s |\n", e.Number, i18n.Lookup(e.Mistake))
 		}
 	}
 	return text, nil

@@ -21,6 +21,10 @@ const (
 	more     = "<!-- more -->\n"
 )
 
+// ownCommand is a line in the problem and in the solution. The rest of that part names the command that goes on, and
+// make next omits it.
+const ownCommand = "<!-- command -->\n"
+
 // whyALock is the page of stage 0.
 const whyALock = "why-a-lock.md"
 
@@ -84,7 +88,7 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	switch {
 	case l.pager == nil:
 	case page == whyALock: // it has no exercise
-		l.pager.Pause()
+		l.pause()
 	default: // the reader has pressed Enter for each screen, and may press it once too often
 		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
 	}
@@ -116,7 +120,7 @@ func (l *Lab) printSections(text string) error {
 	for _, text := range section.Split(strings.TrimRight(text, "\n")+"\n", -1)[1:] {
 		text = markdown.Render("## "+text, l.colours)
 		if l.pager != nil && !l.pager.Fits(text) {
-			l.pager.Pause()
+			l.pause()
 		}
 		if _, err := io.WriteString(l.Out, text); err != nil {
 			return err

@@ -31,7 +31,8 @@ func TestLessonHasTwoParts(t *testing.T) {
 
 func TestLessonsAskBeforeTheyAnswer(t *testing.T) {
 	lab := newLab(t)
-	question := regexp.MustCompile(`\n\*[^*]+[?？]\*\n(?:.*\n)*?.*make exercise\d.*make stage\d SHOW=change.*\n\n` + regexp.QuoteMeta(yourTurn))
+	question := regexp.MustCompile(`\n\*[^*]+[?？]\*\n(?:.*\n)*?` + ownCommand +
+		`.*make exercise\d.*make stage\d SHOW=change.*\n\n` + regexp.QuoteMeta(yourTurn))
 	lessons, err := filepath.Glob(filepath.Join(lab.Root, "stage*", "README*.md"))
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, len(lessons), 5)

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
-	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
@@ -24,15 +22,15 @@ func (l *Lab) next(args arguments) error { return l.goOn(args.stage, l.runExerci
 
 // goOn moves the bookmark only when a stop has been shown, so that the next call repeats one that was interrupted.
 func (l *Lab) goOn(stage string, check checker) error {
-	stops, mark := course(), workshop.ReadBookmark(l.Root)
-	at, err := l.findPlace(stops, &mark, stage)
+	stops := course()
+	at, remark, err := l.findPlace(stops, stage)
 	if err != nil {
 		return err
 	}
-	mark.Next, mark.Read = stops[at].name, ""
-	if err := mark.Save(l.Root); err != nil {
+	if err := (bookmark{next: stops[at].name}).save(l.Root); err != nil {
 		return err
 	}
+	fmt.Fprint(l.Out, remark)
 	var ending string
 	switch {
 	case at == len(stops)-1:
@@ -40,14 +38,12 @@ func (l *Lab) goOn(stage string, check checker) error {
 	case stops[at].exercise == nil:
 		ending, err = l.beginLesson(stops[at], stops[at+1])
 	default:
-		ending, err = l.checkStop(stops[at:], mark, check)
+		ending, err = l.checkStop(stops[at:], check, resultLines-height(remark))
 	}
 	if err != nil || ending == "" {
 		return err
 	}
-	mark = workshop.ReadBookmark(l.Root) // the reader may have reset an exercise during a pause
-	mark.Next = stops[at+1].name
-	if err := mark.Save(l.Root); err != nil {
+	if err := (bookmark{next: stops[at+1].name}).save(l.Root); err != nil {
 		return err
 	}
 	fmt.Fprintln(l.Out)
@@ -83,23 +79,35 @@ func (l *Lab) toEdit(e workshop.Exercise) string {
 	return i18n.Sprintf("Your turn: edit `%s`. Then: `%s`", l.editedFile(e), commands.Make("next"))
 }
 
+// toSkip names the command that goes on after an exploration that has reached its limits, as it will every time. Only
+// that of a lock ends so, and a lesson follows each lock.
+func toSkip(next stop) string {
+	return i18n.Sprintf("The check has reached its limits, and has found no bug. To go on anyway: `%s`", commands.Make("next", next.lesson))
+}
+
 func toNextLesson() string { return i18n.Sprintf("The next lesson: `%s`", commands.Make("next")) }
 
 // checkStop checks the exercise of the first of the remaining stops. If it is solved, checkStop prints what follows it,
-// and returns what the reader does then. Otherwise it returns "", and the exit status of make exercise.
-func (l *Lab) checkStop(stops []stop, mark workshop.Bookmark, check checker) (ending string, err error) {
+// and returns what the reader does then. Otherwise it returns "", and the exit status of make exercise. The result has at
+// most that many lines.
+func (l *Lab) checkStop(stops []stop, check checker, lines int) (ending string, err error) {
 	e, next := *stops[0].exercise, stops[1]
 	l.showBusy(i18n.Text("building and testing your lock"))
 	judged, err := check(e, workshop.Request{})
 	if err != nil {
 		return "", err
 	}
-	fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, wayOn{again: commands.Make("next")}, l.colours))
-	if !judged.Done() {
-		if err := l.printEnding(l.toEdit(e)); err != nil || !fails(judged) {
-			return "", err
-		}
+	way := wayOn{closing: l.toEdit(e)}
+	if !fails(judged) {
+		way.closing = toSkip(next)
+	}
+	view := l.viewOf(e, workshop.Request{}, judged, way)
+	view.lines = lines
+	l.printResult(view)
+	if fails(judged) {
 		return "", exitStatus(1)
+	} else if !judged.Done() {
+		return "", nil
 	}
 	fmt.Fprintln(l.Out)
 	if next.exercise != nil {
@@ -107,7 +115,7 @@ func (l *Lab) checkStop(stops []stop, mark workshop.Bookmark, check checker) (en
 	}
 	ending = toNextLesson()
 	if next.lesson != "" && !stops[2].exercise.IsHandler() {
-		carried, err := l.carry(e, judged.Files, *stops[2].exercise, mark)
+		carried, err := l.carry(stops[0], judged.Files, *stops[2].exercise)
 		if err != nil {
 			return "", err
 		}
@@ -123,26 +131,17 @@ func (l *Lab) checkStop(stops []stop, mark workshop.Bookmark, check checker) (en
 	return ending, l.printSections(solution)
 }
 
-// carry copies the lock that solves an exercise to the next one, if it may, and returns a sentence about that.
-func (l *Lab) carry(from workshop.Exercise, solved userlock.Files, to workshop.Exercise, mark workshop.Bookmark) (string, error) {
-	if slices.Contains(mark.Reset, to.Number) {
-		return i18n.Sprintf("Your lock was not copied to exercise %d, because you have asked for its starter.", to.Number), nil
-	}
-	err := from.Carry(l.Root, solved, to)
+// carry copies the lock that solves the exercise of a stop to the next one, if it may, and says what it has done.
+func (l *Lab) carry(from stop, solved userlock.Files, to workshop.Exercise) (string, error) {
+	err := from.exercise.Carry(l.Root, solved, to)
 	if errors.Is(err, workshop.ErrChanged) {
-		return i18n.Sprintf("Your lock was not copied to exercise %d, because you have changed files there.", to.Number), nil
+		return i18n.Sprintf("Your lock was not copied, because exercise %d is no longer its starter. To get the copy, run `%s`, "+
+			"which keeps the files there under other names, and repeat this lesson with `%s`.",
+			to.Number, commands.Make("reset", fmt.Sprint(to.Number)), commands.Make("next", from.lesson)), nil
 	}
 	return i18n.Sprintf("Your lock was copied to `%s`, where you go on building it. If you prefer the starter of exercise %d, `%s` restores it.",
 		l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))), err
 }
-
-// A lesson names the commands that go on in the last paragraph of its problem, and in the last sentence of its solution.
-// That of the shop also has a table of them.
-var (
-	toTheExercise   = regexp.MustCompile("(?:.+\n)*.*`make exercise\\d+`.*\n(?:.+\n)*\\s*$")
-	toAnotherLesson = regexp.MustCompile("[^.。\n]*`make (?:stage\\d|shop)`\\s*$")
-	exerciseCell    = regexp.MustCompile("\\| `[^`\n]*exercise(\\d+)` \\|")
-)
 
 // guidedLesson returns the two parts of a lesson without the commands that make next replaces.
 func (l *Lab) guidedLesson(lesson string) (problem, solution string, err error) {
@@ -169,15 +168,9 @@ func (l *Lab) guidedLesson(lesson string) (problem, solution string, err error) 
 	l.explainServer()
 	text, _, _ = strings.Cut(text, more)
 	problem, solution, _ = strings.Cut(text, yourTurn)
-	problem = exerciseCell.ReplaceAllString(toTheExercise.ReplaceAllString(problem, ""), "| $1 |")
-	return problem, commands.ForCaller(toAnotherLesson.ReplaceAllString(solution, "\n")), nil
-}
-
-// pause waits for a reader at a terminal.
-func (l *Lab) pause() {
-	if l.pager != nil {
-		l.pager.Pause()
-	}
+	problem, _, _ = strings.Cut(problem, ownCommand)
+	solution, _, _ = strings.Cut(solution, ownCommand)
+	return commands.ForCaller(problem), commands.ForCaller(solution), nil
 }
 
 // printEnding prints what to do now, also for a reader who has ended the output.
@@ -193,9 +186,7 @@ func (l *Lab) printEnding(text string) error {
 // courseSummary ends the course.
 func courseSummary() string {
 	return "# " + i18n.Text("The end of the course") + "\n\n" +
-		i18n.Text("A lock is one key with a TTL and an owner token. A script releases it, a message wakes its waiters, and a watchdog "+
-			"renews it. A long pause or a failover can still give it to two holders. So use a lock to avoid duplicate work, and "+
-			"let the database keep the data right.") + "\n\n" +
+		i18n.Text("You have built a lock, and used it in a shop. From here, you can go on in these ways:") + "\n\n" +
 		"- " + i18n.Sprintf("Choose a lock for production: `%s`", i18n.Text("simulations/docs/choosing-a-lock.md")) + "\n" +
 		"- " + i18n.Sprintf("Test the lock of your project: `%s`", commands.MakeExample("judge")) + "\n" +
 		"- " + i18n.Sprintf("Read about fencing tokens and Redlock: `%s`", commands.Make("beyond")) + "\n" +

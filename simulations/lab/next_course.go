@@ -34,10 +34,13 @@ func course() []stop {
 		if lesson != stops[len(stops)-1].lesson {
 			stops = append(stops, stop{name: "lesson " + lesson, lesson: lesson})
 		}
-		stops = append(stops, stop{name: fmt.Sprint("exercise ", e.Number), lesson: lesson, exercise: &e})
+		stops = append(stops, stop{name: exerciseStop(e), lesson: lesson, exercise: &e})
 	}
 	return append(stops, stop{name: "end"})
 }
+
+// exerciseStop returns the name of the stop of an exercise.
+func exerciseStop(e workshop.Exercise) string { return fmt.Sprint("exercise ", e.Number) }
 
 // findStop returns the index of the stop with that name, or -1.
 func findStop(stops []stop, name string) int {
@@ -45,30 +48,30 @@ func findStop(stops []stop, name string) int {
 }
 
 // findPlace returns the index of the stop at which the reader goes on: the lesson that STAGE names, or the stop of the
-// bookmark. Without these, it follows the reader's work, and then the last lesson read. A new start forgets all resets.
-func (l *Lab) findPlace(stops []stop, mark *workshop.Bookmark, stage string) (int, error) {
+// bookmark. Without these, it follows the reader's work, and returns a remark that says so; or else the last lesson read.
+func (l *Lab) findPlace(stops []stop, stage string) (at int, remark string, err error) {
 	if stage != "" {
 		at := findStop(stops, "lesson "+stage)
 		if at < 0 {
-			return 0, i18n.Errorf("there is no lesson %.20q: STAGE is a number from 0 to 5, or shop", stage)
+			return 0, "", i18n.Errorf("there is no lesson %.20q: STAGE is a number from 0 to 5, or shop", stage)
 		}
-		mark.Reset = nil
-		return at, nil
+		return at, "", nil
 	}
-	if at := findStop(stops, mark.Next); at >= 0 {
-		return at, nil
+	mark := readBookmark(l.Root)
+	if at := findStop(stops, mark.next); at >= 0 {
+		return at, "", nil
 	}
-	at, err := l.lastChanged(stops)
+	at, err = l.lastChanged(stops)
 	if err != nil {
-		return 0, err
+		return 0, "", err
 	} else if at >= 0 {
-		return at, l.print(i18n.Sprintf("The course goes on with exercise %d, which you have changed.", stops[at].exercise.Number) + "\n")
+		return at, paragraphs(i18n.Sprintf("The course goes on with exercise %d, which you have changed.", stops[at].exercise.Number)), nil
 	}
-	mark.Reset = nil
-	return findStop(stops, "lesson "+mark.Read) + 1, nil
+	return findStop(stops, "lesson "+mark.read) + 1, "", nil
 }
 
-// lastChanged returns the last of the first row of changed exercises, or -1. A workshop leaves gaps, which the course fills.
+// lastChanged finds the first changed exercise, and returns the index of the last changed one that follows it without
+// a gap; or -1. So a reader who has jumped ahead in a workshop goes on before the jump.
 func (l *Lab) lastChanged(stops []stop) (int, error) {
 	last := -1
 	for i, s := range stops {
@@ -90,22 +93,17 @@ func (l *Lab) lastChanged(stops []stop) (int, error) {
 
 // noteLesson lets a first make next go on after a lesson that the reader has opened with its own command.
 func (l *Lab) noteLesson(lesson string) {
-	mark := workshop.ReadBookmark(l.Root)
-	if l.notesLessons && findStop(course(), mark.Next) < 0 && !sourcecode.InModuleCache(l.Root) {
-		mark.Read = lesson
-		_ = mark.Save(l.Root) // a lesson also works in a folder that is read-only
+	mark := readBookmark(l.Root)
+	if l.notesLessons && findStop(course(), mark.next) < 0 && !sourcecode.InModuleCache(l.Root) {
+		mark.read = lesson
+		_ = mark.save(l.Root) // a lesson also works in a folder that is read-only
 	}
 }
 
-// noteReset keeps make next from copying a lock over the starter of e. It returns the command that checks e.
-func (l *Lab) noteReset(e workshop.Exercise) (command string, err error) {
-	mark := workshop.ReadBookmark(l.Root)
-	if !slices.Contains(mark.Reset, e.Number) {
-		mark.Reset = append(mark.Reset, e.Number)
+// checkCommand returns the command that checks e: make next if the bookmark is there.
+func (l *Lab) checkCommand(e workshop.Exercise) string {
+	if readBookmark(l.Root).next == exerciseStop(e) {
+		return commands.Make("next")
 	}
-	stops, command := course(), exerciseCommand(e)
-	if at := findStop(stops, mark.Next); at >= 0 && stops[at].exercise != nil && stops[at].exercise.Number == e.Number {
-		command = commands.Make("next")
-	}
-	return command, mark.Save(l.Root)
+	return exerciseCommand(e)
 }

@@ -20,7 +20,8 @@ import (
 // learner takes the course in a copy of the lab. Its check builds nothing: it accepts only the answer.
 type learner struct {
 	testLab
-	checked []int
+	checked  []int
+	unsolved verdict.Verdict
 }
 
 func newLearner(t *testing.T, lab testLab) *learner {
@@ -35,7 +36,7 @@ func newLearner(t *testing.T, lab testLab) *learner {
 		require.NoError(t, err)
 	}
 	lab.T, lab.Root, lab.notesLessons = t, root, true
-	return &learner{testLab: lab}
+	return &learner{testLab: lab, unsolved: verdict.Broken}
 }
 
 func (l *learner) check(e workshop.Exercise, _ workshop.Request) (userlock.Judged, error) {
@@ -43,8 +44,8 @@ func (l *learner) check(e workshop.Exercise, _ workshop.Request) (userlock.Judge
 	files, err := e.ReaderFiles(l.Root)
 	require.NoError(l.T, err)
 	answer, err := e.Solution(l.Root)
-	finding := userlock.Finding{Step: "check"}
-	finding.Verdict = verdict.Broken
+	finding := userlock.Finding{Step: "check", Verdict: l.unsolved, Reason: strings.Repeat("a long reason ", 300)}
+	finding.Story = finding.Reason
 	if string(files[e.File()]) == string(answer[e.File()]) {
 		finding.Verdict = verdict.Holds
 	}
@@ -71,6 +72,10 @@ func (l *learner) next(want error) string {
 	require.LessOrEqual(l.T, len(l.checked), 1)
 	require.NotRegexp(l.T, `SHOW=change|make (stage\d|shop|exercise\d+)($|\n|[.。]|  )`, text)
 	require.Regexp(l.T, `make\s+next( STAGE=0)?\s*$`, text)
+	if want != nil {
+		requireFits(l.T, text, resultLines)
+		require.Equal(l.T, 1, strings.Count(text, "make next"), text)
+	}
 	return text
 }
 
@@ -108,7 +113,7 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 		require.Equal(t, again, l.next(nil))
 
 		require.Contains(t, l.run(nil, "next", "0"), "sync.Mutex")
-		require.Equal(t, "lesson 1", workshop.ReadBookmark(l.Root).Next)
+		require.Equal(t, "lesson 1", readBookmark(l.Root).next)
 		require.Error(t, l.Run([]string{"next", "6"}, false))
 	})
 }
@@ -116,7 +121,7 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 func TestNextFindsThePlace(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	checksWith := func(bookmark string, end error) []int {
-		require.NoError(t, os.WriteFile(filepath.Join(l.Root, workshop.BookmarkFile), []byte(bookmark), 0o644))
+		require.NoError(t, os.WriteFile(filepath.Join(l.Root, bookmarkFile), []byte(bookmark), 0o644))
 		l.next(end)
 		return l.checked
 	}
@@ -132,24 +137,63 @@ func TestNextFindsThePlace(t *testing.T) {
 	for _, number := range []int{2, 3, 9} {
 		l.solve(number)
 	}
-	require.Equal(t, []int{3}, checksWith("next: exercise 99\nreset: x\n", nil))
+	require.Equal(t, []int{3}, checksWith("next: exercise 99\nother: x\n", nil))
 	require.True(t, l.changed(4))
 }
 
-func TestNextKeepsAStarterThatWasAskedFor(t *testing.T) {
+func TestNextAfterAReset(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	l.solve(1)
 	l.run(nil, "reset", "2")
 	l.next(nil)
-	require.False(t, l.changed(2))
-
-	l.run(nil, "next", "1")
-	l.next(nil)
-	require.True(t, l.changed(2), "a new start forgets the reset")
+	require.True(t, l.changed(2), "an earlier reset does not prevent the copy")
 	l.run(nil, "reset", "2")
 	l.next(nil)
 	l.next(exitStatus(1))
-	require.False(t, l.changed(2))
+	require.False(t, l.changed(2), "a later reset stays")
+	require.Contains(t, l.run(nil, "reset", "2"), "make next")
+}
+
+func TestNextSaysHowToReplaceAnEarlierCopy(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	l.solve(1)
+	l.next(nil)
+	added := filepath.Join(workshop.All()[0].Folder, "added.go")
+	copied := filepath.Join(l.Root, workshop.All()[1].Folder, "added.go")
+	require.NoError(t, os.WriteFile(filepath.Join(l.Root, added), []byte("package exercise\n"), 0o644))
+	l.solve(2)
+	l.run(nil, "next", "1")
+	require.Regexp(t, `(?s)make reset2.*make next STAGE=1`, l.next(nil))
+	require.NoFileExists(t, copied)
+
+	l.run(nil, "reset", "2")
+	l.run(nil, "next", "1")
+	l.next(nil)
+	require.FileExists(t, copied)
+}
+
+// The line about the place counts, too.
+func TestNextFitsTheScreenWithoutABookmark(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	require.NoError(t, os.WriteFile(filepath.Join(l.Root, workshop.All()[0].Folder, "added.go"), nil, 0o644))
+	l.next(exitStatus(1))
+}
+
+func TestNextNamesAWayPastAStoppedCheck(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	l.unsolved = verdict.Stopped
+	stops := course()
+	for i, s := range stops {
+		if s.exercise == nil || s.exercise.IsHandler() {
+			continue
+		}
+		require.NoError(t, bookmark{next: s.name}.save(l.Root))
+		l.out.Reset()
+		require.NoError(t, l.goOn("", l.check))
+		want := "make next STAGE=" + stops[i+1].lesson
+		require.True(t, strings.HasSuffix(l.out.String(), want+"\n"), l.out.String())
+		requireFits(t, l.out.String(), resultLines)
+	}
 }
 
 func TestNextInATerminal(t *testing.T) {
@@ -161,5 +205,19 @@ func TestNextInATerminal(t *testing.T) {
 		require.NoError(t, l.goOn("3", l.check))
 		require.NotContains(t, l.out.String(), "redis.call", "that is the solution")
 		require.Regexp(t, `stage3_lua/exercise/lock.go.*make next\s*$`, l.out.String())
+	}
+}
+
+func TestNoPromptFollowsTheProgressLine(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	l.solve(1)
+	for rows := 8; rows <= 32; rows += 8 {
+		require.NoError(t, bookmark{next: "exercise 1"}.save(l.Root))
+		l.out.Reset()
+		l.pager = &terminal.Pager{Out: l.out, In: bufio.NewReader(strings.NewReader(strings.Repeat("\n", 99))), Columns: 80, Rows: rows, Prompt: prompt}
+		l.Out, l.Progress = progressCleaner{l.pager, l.Lab}, l.out
+		require.NoError(t, l.goOn("", l.check))
+		require.Contains(t, l.out.String(), prompt)
+		require.NotRegexp(t, `…[^\r\n]*`+prompt, l.out.String())
 	}
 }

@@ -33,6 +33,16 @@ func (l *Lab) prepareScreen(c commands.Command) {
 
 const prompt = "Enter continues; q and Enter quits. "
 
+// pause waits for a reader at a terminal. The prompt needs the place of the progress line.
+func (l *Lab) pause() {
+	if l.progressShown {
+		l.showProgress("")
+	}
+	if l.pager != nil {
+		l.pager.Pause()
+	}
+}
+
 // progressCleaner removes the progress line before it passes a text on.
 type progressCleaner struct {
 	io.Writer

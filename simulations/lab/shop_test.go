@@ -26,7 +26,8 @@ func TestShopLessonAsksBeforeItAnswers(t *testing.T) {
 	first, found := strings.CutSuffix(lab.run(nil, "shop"), lab.run(nil, "shop", "SHOW=change"))
 	require.True(t, found)
 	require.Contains(t, first, "2 tickets sold")
-	require.Contains(t, first, "make exercise14")
+	require.Contains(t, first, "make exercise9")
+	require.Regexp(t, `(?m)^ +14  `, first)
 	require.NotContains(t, first, "DecrementStock")
 }
 

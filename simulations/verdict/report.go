@@ -100,20 +100,32 @@ const secondHalf = "Only locks that can wait promise this half of no-orphan, abo
 
 // String draws the timeline in the language of the output. Below it is the promise that was broken, if one was.
 func (r Report) String() string {
+	timeline, sentences := r.Parts()
+	switch {
+	case sentences == "":
+		return drawing.Lanes(timeline)
+	case len(timeline) == 0:
+		return sentences
+	}
+	return drawing.Lanes(timeline) + "\n" + sentences
+}
+
+// Parts returns the events that String draws, and the sentences below them. Either can be empty.
+func (r Report) Parts() (timeline trace.Trace, sentences string) {
 	switch r.Verdict {
 	case NotOffered:
-		return i18n.Sprintf("Not for this lock: %s.", r.Reason) + "\n"
+		return nil, i18n.Sprintf("Not for this lock: %s.", r.Reason) + "\n"
 	case NotJudged:
 		if r.Lacks != "" {
-			return i18n.Sprintf("The embedded Redis does not support %s.", i18n.Lookup(r.Lacks)) + "\n" +
+			return nil, i18n.Sprintf("The embedded Redis does not support %s.", i18n.Lookup(r.Lacks)) + "\n" +
 				i18n.Text("REDIS_URL=redis://127.0.0.1:6379 runs the race on your own server.") + "\n"
 		}
-		return i18n.Sprintf("Not judged: %s.", r.Reason) + "\n"
+		return nil, i18n.Sprintf("Not judged: %s.", r.Reason) + "\n"
 	case Broken:
 		if len(r.Trace) == 0 {
-			return r.violation() + "\n"
+			return nil, r.violation() + "\n"
 		}
-		text := drawing.Lanes(r.Trace) + "\n" + r.violation() + "\n"
+		text := r.violation() + "\n"
 		if r.Violation.Invariant == judge.NoOrphan && r.Trace[len(r.Trace)-1].Conflict.Kind == trace.OwnKey {
 			text += i18n.Text(secondHalf) + "\n"
 		}
@@ -123,9 +135,9 @@ func (r Report) String() string {
 		if r.Tries > 0 {
 			text += i18n.Sprintf("The lock is nondeterministic: this run broke the promise at attempt %d.", r.Tries) + "\n"
 		}
-		return text
+		return r.Trace, text
 	}
-	return drawing.Lanes(r.Shown())
+	return r.Shown(), ""
 }
 
 // Shown is the part of the trace that is drawn. A race that holds ends when it has made its point.

@@ -9,12 +9,13 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
+	"redislocklab/simulations/internal/atomicfile"
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/userlock"
 )
 
-// ErrChanged is the error of Carry if the next exercise has work of the reader.
+// ErrChanged is the error of Carry if the next exercise is neither its starter nor this copy.
 var ErrChanged = errors.New("the exercise is no longer its starter")
 
 // Carry replaces the starter of the exercise to with the reader's solution of e. solved has the files that were judged.
@@ -69,7 +70,7 @@ func (e Exercise) carrySteps(root string, solved userlock.Files, to Exercise) (s
 		case !isWanted: // the lock does not use this file of the starter
 			steps = append(steps, func() error { return os.Remove(to.path(root, name)) })
 		case !sameFile(current, wanted, name):
-			steps = append(steps, func() error { return writeAtomically(to.path(root, name), text) })
+			steps = append(steps, func() error { return atomicfile.Write(to.path(root, name), text) })
 		}
 	}
 	return steps, nil
@@ -107,9 +108,8 @@ func (e Exercise) carried(root string, solved userlock.Files, to Exercise, next 
 }
 
 var (
-	taskComment   = regexp.MustCompile(`(?m)^// Exercise \d+:.*\n(?://(?:[ \t].*)?\n)*`)
-	todoLine      = regexp.MustCompile(`(?m)^[ \t]*// TODO.*\n`)
-	embedPatterns = regexp.MustCompile(`(?m)^[ \t]*//go:embed (.*)`)
+	taskComment = regexp.MustCompile(`(?m)^// Exercise \d+:.*\n(?://(?:[ \t].*)?\n)*`)
+	todoLine    = regexp.MustCompile(`(?m)^[ \t]*// TODO.*\n`)
 )
 
 // withoutTask removes the task from a Go file, and the TODO comments that it has from the starter.
@@ -135,13 +135,11 @@ func (e Exercise) withEmbedded(root string, files userlock.Files) (userlock.File
 		return err
 	}
 	for _, text := range files {
-		for _, line := range embedPatterns.FindAllSubmatch(text, -1) {
-			for pattern := range strings.FieldsSeq(string(line[1])) {
-				names, _ := fs.Glob(folder, strings.TrimPrefix(strings.Trim(pattern, "\"`"), "all:")) // the compiler has checked it
-				for _, name := range names {
-					if err := fs.WalkDir(folder, name, add); err != nil {
-						return nil, err
-					}
+		for _, pattern := range declarations.EmbedPatterns(string(text)) {
+			names, _ := fs.Glob(folder, pattern) // the compiler has checked it
+			for _, name := range names {
+				if err := fs.WalkDir(folder, name, add); err != nil {
+					return nil, err
 				}
 			}
 		}
@@ -169,22 +167,4 @@ func (e Exercise) Changed(root string) (bool, error) {
 		}
 	}
 	return false, err
-}
-
-// writeAtomically gives a file its whole new text, or leaves it as it is. Go, git and ReaderFiles ignore the temporary
-// file that an interruption can leave.
-func writeAtomically(path string, text []byte) error {
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return err
-	}
-	file, err := os.CreateTemp(filepath.Dir(path), ".*.unfinished")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(file.Name())
-	_, err = file.Write(text)
-	if err := errors.Join(err, file.Chmod(0o644), file.Sync(), file.Close()); err != nil {
-		return err
-	}
-	return os.Rename(file.Name(), path)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/atomicfile"
 	"redislocklab/simulations/userlock"
 )
 
@@ -32,7 +33,7 @@ func beforeCarry(t *testing.T, own userlock.Files) (root string, from, to Exerci
 		require.NoError(t, err)
 	}
 	for name, text := range own {
-		require.NoError(t, writeAtomically(from.path(root, name), text))
+		require.NoError(t, atomicfile.Write(from.path(root, name), text))
 	}
 	solved, err := from.ReaderFiles(root)
 	require.NoError(t, err)

@@ -76,7 +76,7 @@ func (e Exercise) refuse(request Request) (refusal userlock.Judged, refused bool
 		return refusal, false
 	}
 	if sentence := e.clash(code); sentence != "" {
-		return userlock.Judged{Cause: cause.NameClash, Compiler: strings.TrimSpace(drawing.Fill(markdown.Width-2, sentence))}, true
+		return userlock.Judged{Compiler: strings.TrimSpace(drawing.Fill(markdown.Width-2, sentence))}, true
 	}
 	if request.Race+request.Schedule != "" {
 		return refusal, false

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 )
@@ -42,13 +43,11 @@ func (e Exercise) ships(root, name string, script []byte) bool {
 	return script != nil && (bytes.Equal(script, starter[name]) || bytes.Equal(script, restored))
 }
 
-// embeds reports whether a go:embed directive names the file.
+// embeds reports whether a go:embed directive includes the file.
 func embeds(files userlock.Files, name string) bool {
 	for _, text := range files {
-		for line := range strings.Lines(string(text)) {
-			if strings.HasPrefix(strings.TrimSpace(line), "//go:embed ") && strings.Contains(line, name) {
-				return true
-			}
+		if declarations.Matches(declarations.EmbedPatterns(string(text)), name) {
+			return true
 		}
 	}
 	return false

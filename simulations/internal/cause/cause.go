@@ -58,7 +58,6 @@ const (
 
 // Why an exercise is not built.
 const (
-	NameClash     Cause = "name-clash"     // a name is declared twice
 	MissingMethod Cause = "missing-method" // a method that the task asks for is missing, or has another signature
 )
 
