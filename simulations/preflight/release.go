@@ -26,7 +26,7 @@ func (c *checks) checkUse() {
 	switch {
 	case c.Lacks() != "":
 	case c.A.InCall():
-		c.unsound("", i18n.Text("Unlock does not return"))
+		c.unsound(cause.UnlockHangs, i18n.Text("Unlock does not return"))
 	case !c.entered(c.B):
 		c.unsound(cause.DoesNotRelease, i18n.Text("Unlock does not release the lock"))
 	case stays && c.subject.Admission == nil && !c.admitsAnother():

@@ -20,8 +20,10 @@ func (c Cause) IsPanic() bool { return c == Panic || c == PanicUnacquired }
 
 // How a lock fails without any fault.
 const (
-	CannotAcquire  Cause = "cannot-acquire"
-	DoesNotRelease Cause = "does-not-release"
+	CannotAcquire     Cause = "cannot-acquire"
+	DoesNotRelease    Cause = "does-not-release"
+	UnlockHangs       Cause = "unlock-hangs"
+	SendsAfterRelease Cause = "sends-after-release"
 )
 
 // Why a lock cannot be simulated, although it may be correct.
