@@ -4,7 +4,7 @@ import "slices"
 
 const (
 	lockHead = "func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {\n"
-	polls    = "Step 1 is done"
+	polls    = "Pub/Sub"
 )
 
 // waiters has answers to exercise 4 on both sides of the limits of its two steps.
@@ -31,6 +31,30 @@ var waiters = []answer{
 		time.Sleep(50 * time.Millisecond)
 	}
 `}}},
+	{exercise: 4, name: "polling after the first message", breaks: "the rules of step 2", advice: polls, edits: []edit{{waitLoop, `
+	wake := l.client.Subscribe(ctx, key(l.name)+":free")
+	defer wake.Close()
+	events, pause := wake.ChannelWithSubscriptions(), time.Hour
+	for {
+		taken, err := l.TryLock(ctx, ttl)
+		if taken || err != nil {
+			return err
+		}
+		left, err := l.client.PTTL(ctx, key(l.name)).Result()
+		if err != nil {
+			return err
+		}
+		select {
+		case event := <-events:
+			if _, isMessage := event.(*redis.Message); isMessage {
+				pause = 100 * time.Millisecond
+			}
+		case <-time.After(min(max(left, time.Millisecond), pause)):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+`}, {"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"}}},
 	{exercise: 4, name: "BLPOP until the release", edits: []edit{
 		{"\t\tselect {\n\t\tcase <-time.After(max(left, time.Millisecond)):\n\t\tcase <-ctx.Done():\n\t\t\treturn ctx.Err()\n\t\t}\n", `
 		own, popped := key(l.name)+":"+rand.Text(), make(chan error, 1)
@@ -117,4 +141,6 @@ var carried = []answer{
 		{checksCtx, "hint 1"}, {"\treturn nil\n}\n", ownFields + "hint 2}\n\nhint 0"}, {lockHead, lockHead + ownFields},
 	}},
 	{exercise: 5, own: true, name: "own lock that polls, the third hint", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog)},
+	{exercise: 5, own: true, name: "own lock, Context with a value receiver", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog,
+		[]edit{{"func (l *Lock) Context()", "func (l Lock) Context()"}})},
 }

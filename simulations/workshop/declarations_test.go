@@ -43,7 +43,6 @@ func TestAMissingOrMistypedMethodGetsItsSignature(t *testing.T) {
 			rightLock + "func (l *Lock) Context(ctx context.Context) context.Context",
 			rightLock + "func (l *Lock) Context() (context.Context, error)",
 			rightLock + "func (l *Lock) Context() *context.Context",
-			rightLock + "func (l Lock) Context() context.Context",
 			rightLock + "func Context() context.Context",
 			rightLock + "type dog struct{}\nfunc (d *dog) Context() context.Context",
 		},

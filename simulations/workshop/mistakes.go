@@ -27,7 +27,7 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	case f.Cause == cause.SendsDuration:
 		return i18n.Text("go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds().")
 	case f.Cause == cause.Polls:
-		return i18n.Text("Step 1 is done. Step 2 adds that a waiter does not poll: it sleeps until Unlock wakes it, " +
+		return i18n.Text("Step 2 adds that a waiter does not poll: it sleeps until Unlock wakes it, " +
 			"for example with Pub/Sub, or until the lease ends.")
 	case f.Cause == cause.SlowUnlock:
 		return i18n.Text("Unlock waits for the watchdog, which still waits for its next renewal. " +
