@@ -1,7 +1,8 @@
 // Exercise 3: compare and delete atomically.
 //
 // A process can be paused between GET and DEL, so that its DEL arrives too late. Replace both with
-// one Lua script, in a string or in a new file unlock.lua that you embed.
+// one Lua script, in a string or in a new file unlock.lua that you embed. The page
+// simulations/docs/handout.md shows how to write and run a script.
 //
 //  1. If the key is gone or has another token, Unlock changes nothing in Redis, and returns
 //     ErrNotHeld. Then the *Lock can acquire the lock again.

@@ -6,7 +6,8 @@
 //  1. Be prompt. A waiter acquires the lock within half a second of Unlock, however long it has
 //     waited. If the holder crashes, a waiter acquires the lock when the lease ends.
 //  2. Do not poll. A waiter sends at most 12 commands in a wait of 9s. It does not miss a release,
-//     even if it is paused between any two commands.
+//     even if it is paused between any two commands. The page simulations/docs/handout.md has the
+//     calls for Pub/Sub.
 //
 // In both steps:
 //

@@ -12,7 +12,8 @@
 //  3. Report the loss. End the context with your own error ErrLost as its cause if a renewal finds
 //     no key or another token, or when 99 percent of the TTL has passed since the last successful
 //     SET or renewal was sent, even while a command hangs. After an error of Redis, try again at
-//     the next third. After a loss, Unlock returns ErrLost, joined with any other error.
+//     the next third. After a loss, each Unlock joins ErrLost to the error that it would return
+//     otherwise, such as ErrNotHeld.
 package exercise
 
 import (

@@ -1,8 +1,8 @@
 // Exercise 14: a pause beyond the lease.
 //
 // Buy uses the lock correctly, but its process can be paused until the lease has ended. Keep
-// the data right anyway. The database now has conditional writes (shop.GuardedTx), and a
-// unique key on the buyer.
+// the data right anyway. The database now has conditional writes (shop.GuardedTx, in
+// simulations/docs/handout.md), and a unique key on the buyer.
 //   - Never oversell, and keep the stock in step with the tickets.
 //   - Sell at most one ticket to each buyer.
 //   - Return nil only if the ticket is stored. Release each lock.
