@@ -201,9 +201,8 @@ READS_play-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP MOVES ACTORS EXPIRIES FAULTS P
 READS_report-lock := LOCK PROGRAM JAVA_LOCK JAVA_CP ACTORS EXPIRIES FAULTS PROMISES
 READS_bench := SAVE
 
-# STAGE moves the bookmark, so it does not count in the environment. If it is typed in another spelling, its origin is "override".
 next: lab
-	@$(LAB) next "$(if $(filter environment,$(origin STAGE)),,$$STAGE)"
+	@$(LAB) next "$$STAGE"
 
 stage%: lab
 	@$(LAB) lesson "$*" "$$SHOW"
@@ -255,6 +254,11 @@ growth: lab
 # end
 
 $(strip $(CHECK_COMMAND_LINE))
+
+# STAGE moves the bookmark of make next, so it does not count in the environment.
+ifeq ($(origin STAGE),environment)
+next: STAGE :=
+endif
 
 # play, replay and report take a lock of the lab (STAGE) or one of the user. In a terminal, a lost game is no error.
 play: lab
