@@ -23,29 +23,29 @@ type Problem struct {
 
 func (t *Problem) Error() string { return t.Text }
 
-// deed says what a lock has done wrong. The subject of the sentence is the first argument of its format.
-type deed struct {
+// mistake says what a lock has done wrong. The subject of the sentence is the first argument of its format.
+type mistake struct {
 	format string
 	args   []any
 }
 
-func did(format string, args ...any) deed { return deed{format, args} }
+func did(format string, args ...any) mistake { return mistake{format, args} }
 
-func (d deed) by(subject string) string {
+func (d mistake) by(subject string) string {
 	return fmt.Sprintf(d.format, append([]any{subject}, d.args...)...)
 }
 
-// String is the deed in the middle of a sentence.
-func (d deed) String() string { return d.by(i18n.TextIn("subject", "the lock")) }
+// String is the mistake in the middle of a sentence.
+func (d mistake) String() string { return d.by(i18n.TextIn("subject", "the lock")) }
 
-// fault returns the problem of a lock that is broken. It names each deed once.
-func fault(why cause.Cause, deeds ...deed) *Problem {
+// fault returns the problem of a lock that is broken. It names each mistake once.
+func fault(why cause.Cause, mistakes ...mistake) *Problem {
 	var phrases []string
-	for _, d := range deeds {
+	for _, d := range mistakes {
 		phrases = append(phrases, d.String())
 	}
 	phrases = sortedOnce(phrases)
-	first := slices.MinFunc(deeds, func(a, b deed) int { return strings.Compare(a.String(), b.String()) })
+	first := slices.MinFunc(mistakes, func(a, b mistake) int { return strings.Compare(a.String(), b.String()) })
 	opening := first.by(i18n.TextIn("subject", "The lock"))
 	sentence := join(append([]string{opening}, phrases[1:]...)) + i18n.TextIn("sentence", ".")
 	return &Problem{Fault: true, Cause: why, Text: join(phrases), Sentence: sentence}

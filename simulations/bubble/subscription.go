@@ -92,7 +92,7 @@ var calledFromCache sync.Map
 // String explains that a subscription of this origin was left behind.
 func (o Origin) String() string { return o.leftOpen().String() }
 
-func (o Origin) leftOpen() deed {
+func (o Origin) leftOpen() mistake {
 	if at, inLock := frames.InLock(stacktrace.Callers(o[:])); inLock {
 		return did(i18n.Text("%s leaves a subscription open, created at %s"), at)
 	}
