@@ -18,8 +18,10 @@ import (
 // test creates the data, adds the processes with run.Process, calls run.Wait, and checks the data. It must start from
 // the same state every time, and is never called concurrently.
 //
-// If a run fails, Explore ends t with the simplest such run, and a command that repeats it. It also fails if it cannot
-// try every run.
+// If a run fails, Explore ends t with the simplest such run, and a command that repeats it. Runs with fewer
+// preemptions are tried first. If the work limit ends the exploration, the test fails, unless every run with up to two
+// preemptions was tried and the option Preemptions does not ask for more. A long exploration reports its progress on
+// standard error.
 func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
@@ -31,20 +33,17 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 		}
 	}
 	result, err := s.execute(t, func(run *appcheck.Run) { test(&Run{run}) })
-	runs := drawing.Thousands(result.Runs)
 	switch {
 	case err != nil:
 		t.Fatal(i18n.Sprintf(cannotExplore, err))
 	case result.Failure != "":
 		t.Fatal(describeFailure(result, call))
-	case result.Stopped && s.Preemptions > 2:
-		t.Fatal(i18n.Sprintf(needsPreemptions, runs, drawing.Thousands(s.MaxSteps)))
-	case result.Stopped:
-		t.Fatal(i18n.Sprintf(needsSteps, runs, drawing.Thousands(s.MaxSteps)))
+	case !result.Covers(s.Bounds):
+		t.Fatal(describeStop(result, s.Bounds))
 	case s.schedule != "":
 		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
 	default:
-		t.Log(i18n.Sprintf(passes, runs, result.Processes, s.Bounds))
+		t.Log(describePass(result, s.Bounds))
 		if s.Expiries > 0 && !result.Expired {
 			t.Log(i18n.Text(noExpiry))
 		}
@@ -61,21 +60,18 @@ func (s settings) execute(t *testing.T, program appcheck.Program) (appcheck.Resu
 	if s.schedule != "" {
 		return appcheck.Replay(t, program, s.Bounds, s.schedule)
 	}
-	return appcheck.Explore(t, program, s.Bounds)
+	return appcheck.ExploreObserved(t, program, s.Bounds, newProgress(os.Stderr, t.Name()).show)
 }
 
 const (
-	cannotExplore    = "cannot explore this test: %s"
-	needsPreemptions = "not every run was tried: %s runs have used the work limit of %s steps; add locktest.Preemptions(2), or raise locktest.MaxSteps"
-	needsSteps       = "not every run was tried: %s runs have used the work limit of %s steps; raise locktest.MaxSteps, or lower Preemptions, Expiries or Faults"
-	passes           = "all %s runs pass: %d processes, %s"
-	replayPasses     = "only the run %s was tried, and it passes:"
-	randomSelect     = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
-	equalSteps       = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
-	noExpiry         = "no expiry was tried, because no key had a TTL before a step"
-	runFails         = "a run fails:"
-	failsSometimes   = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
-	repeatRun        = "Repeat this run:"
+	cannotExplore  = "cannot explore this test: %s"
+	replayPasses   = "only the run %s was tried, and it passes:"
+	randomSelect   = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
+	equalSteps     = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
+	noExpiry       = "no expiry was tried, because no key had a TTL before a step"
+	runFails       = "a run fails:"
+	failsSometimes = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
+	repeatRun      = "Repeat this run:"
 )
 
 // logColumns is what go test leaves of a terminal with 80 columns.

@@ -57,16 +57,16 @@ func Faults(n int, kinds ...Fault) Option {
 	}}
 }
 
-// Preemptions limits how often in a run a step overtakes one whose turn it is. By default there is no limit. Code that
-// polls, and more than two processes, usually need one; start with 2.
+// Preemptions limits how often in a run a step overtakes one whose turn it is. The test fails if the work limit
+// does not suffice for n. By default, Explore raises the limit as far as the work limit allows, and requires 2.
 func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions = n }} }
 
 // TimeLimit sets the simulated time after which a process that has not ended fails the test. The time of expiries does
 // not count. The default is five minutes.
 func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.TimeLimit = d }} }
 
-// MaxSteps limits the work: the steps of all runs together. The test fails if they are not enough. The default is
-// 300,000.
+// MaxSteps limits the work: the steps of all runs together. Explore says when the test passes although they
+// are not enough. The default is 300,000.
 func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps = n }} }
 
 // Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE.

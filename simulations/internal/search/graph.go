@@ -20,6 +20,10 @@ type Choice struct {
 	Step         string // its first letter names the process
 	Multiplicity int    // how many symmetric steps it stands for, at least 1
 	Faults       int    // what it adds to the first part of a path's cost
+
+	// Deferred postpones the paths with this step: every path with n deferred steps is executed before any with n+1.
+	// That changes the order of the runs, and not which violation is the cheapest. States must have no keys then.
+	Deferred bool
 }
 
 // Transition is the result of a step. S is what the caller keeps of a state, to check a replay.
@@ -51,6 +55,8 @@ type Graph[S any] struct {
 	added     int                 // items to the frontier
 	violating *path               // the cheapest path to a violation; nil: none yet, or exhaustive
 	choices   map[string][]Choice // shared by all nodes that have the same
+
+	highestLevel int32 // of all items so far
 }
 
 // Node is a state with a choice of steps.
@@ -114,7 +120,8 @@ func (g *Graph[S]) NextBatch(size int) (batch []Item[S]) {
 	taken := map[transition]bool{}
 	for len(batch) < size && len(g.frontier) > 0 {
 		next := g.frontier[0]
-		if g.violating != nil && next.cost > g.violating.cost || len(batch) > 0 && next.cost/secondWeight != batch[0].cost/secondWeight {
+		nothingCheaper := g.violating != nil && next.cost > g.violating.cost && next.level == g.highestLevel
+		if nothingCheaper || len(batch) > 0 && next.cost/secondWeight != batch[0].cost/secondWeight {
 			return batch
 		}
 		heap.Pop(&g.frontier)
@@ -184,7 +191,7 @@ func (g *Graph[S]) add(from *Node[S], step string, t Transition[S]) *Node[S] {
 func (g *Graph[S]) intern(choices []Choice) []Choice {
 	var key []byte
 	for _, c := range choices {
-		key = append(append(key, c.Step...), byte(c.Multiplicity))
+		key = append(append(key, c.Step...), byte(c.Multiplicity), byte(c.Faults), byte(c.levels()))
 	}
 	if g.choices[string(key)] == nil {
 		g.choices[string(key)] = choices
@@ -252,6 +259,7 @@ func (g *Graph[S]) relax(e edge[S], p path) {
 			g.relax(e, next)
 		} else {
 			g.added++
+			g.highestLevel = max(g.highestLevel, next.level)
 			heap.Push(&g.frontier, Item[S]{n, g.added, next})
 		}
 	}

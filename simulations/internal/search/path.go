@@ -12,7 +12,16 @@ type path struct {
 	step        string // at the start of an exploration, several steps
 	lastProcess byte   // executed the step; 0 if time has passed since
 	fewestSteps bool   // the number of steps counts first
+	level       int32  // how many of its steps are deferred
 	cost        cost
+}
+
+// levels returns what the step adds to the level of a path.
+func (c Choice) levels() int32 {
+	if c.Deferred {
+		return 1
+	}
+	return 0
 }
 
 // cost compares paths: fewer faults are cheaper, then fewer context switches, then fewer steps. With
@@ -28,7 +37,7 @@ const (
 // extend returns the path with another step. choices are those at the end of p.
 func (p *path) extend(chosen Choice, choices []Choice) path {
 	step := chosen.Step
-	next := path{parent: p, step: step, lastProcess: step[0], fewestSteps: p.fewestSteps, cost: p.cost}
+	next := path{parent: p, step: step, lastProcess: step[0], fewestSteps: p.fewestSteps, level: p.level + chosen.levels(), cost: p.cost}
 	faultWeight, switchWeight, stepWeight := firstWeight, secondWeight, thirdWeight
 	if p.fewestSteps {
 		stepWeight, faultWeight, switchWeight = firstWeight, secondWeight, thirdWeight
@@ -76,12 +85,15 @@ func (i Item[S]) Prefix() string { return i.parent.Schedule() }
 // LastStep returns the step that has not been executed; "" for the first run.
 func (i Item[S]) LastStep() string { return i.step }
 
-// frontier is a heap: the cheapest path comes first.
+// Level returns how many steps of the path are deferred. Every path of a lower level has been taken before.
+func (i Item[S]) Level() int { return int(i.level) }
+
+// frontier is a heap: the cheapest path of the lowest level comes first.
 type frontier[S any] []Item[S]
 
 func (f frontier[S]) Len() int { return len(f) }
 func (f frontier[S]) Less(i, j int) bool {
-	return cmp.Or(cmp.Compare(f[i].cost, f[j].cost), cmp.Compare(f[i].seq, f[j].seq)) < 0
+	return cmp.Or(cmp.Compare(f[i].level, f[j].level), cmp.Compare(f[i].cost, f[j].cost), cmp.Compare(f[i].seq, f[j].seq)) < 0
 }
 func (f frontier[S]) Swap(i, j int) { f[i], f[j] = f[j], f[i] }
 func (f *frontier[S]) Push(x any)   { *f = append(*f, x.(Item[S])) }

@@ -1,0 +1,29 @@
+package appcheck
+
+import (
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+)
+
+// Most bugs need few preemptions, and each further one multiplies the number of runs. So the search postpones every
+// step that is a preemption. That raises the limit step by step, and executes no run twice.
+
+// requiredPreemptions is how far an exploration must get if its bounds set no limit.
+const requiredPreemptions = 2
+
+// deferPreemptions marks the choices that are preemptions.
+func (x *execution) deferPreemptions(choices []search.Choice) {
+	for i, c := range choices {
+		for _, p := range x.processes {
+			if c.Step[:1] == p.Name {
+				_, nth, _ := schedule.ParseStep(c.Step)
+				choices[i].Deferred = x.preempts(p, nth)
+			}
+		}
+	}
+}
+
+// Covers reports whether an exploration has tried all the runs that its bounds require.
+func (r Result) Covers(bounds Bounds) bool {
+	return !r.Stopped || bounds.Preemptions == Unlimited && r.Preemptions >= requiredPreemptions
+}

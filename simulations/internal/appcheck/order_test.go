@@ -1,0 +1,116 @@
+package appcheck
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+)
+
+func takesSteps(n int) function {
+	return func(ctx context.Context, _ *redis.Client) {
+		for range n {
+			Step(ctx, "query")
+		}
+	}
+}
+
+func TestBugWithoutPreemptionIsFoundEarly(t *testing.T) {
+	bounds := DefaultBounds()
+	bounds.MaxSteps = 3000
+	result := explore(t, func(run *Run) {
+		db := &database{left: 1}
+		for range 3 {
+			run.Process(func(ctx context.Context, client *redis.Client) {
+				takesSteps(3)(ctx, client)
+				if client.SetNX(ctx, "lock", 1, 10*time.Second).Val() {
+					sell(ctx, client, db)
+				}
+			})
+		}
+		run.Wait()
+		if db.sold > 1 {
+			run.Fail("sold twice")
+		}
+	}, bounds)
+	require.NotEmpty(t, result.Failure)
+}
+
+// When an exploration says that it has tried every run with n preemptions, it has done just what the limit n does.
+func TestPreemptionsRiseStepByStep(t *testing.T) {
+	polls := func(ctx context.Context, client *redis.Client) {
+		for range 3 {
+			client.Get(ctx, "key")
+			time.Sleep(time.Second)
+		}
+	}
+	for name, c := range map[string]struct {
+		program  Program
+		expiries int
+		kinds    Kinds
+	}{
+		"steps":   {processes(takesSteps(3), takesSteps(3)), 0, 0},
+		"faults":  {processes(takesSteps(3), takesSteps(2)), 0, Crash},
+		"polling": {processes(polls, polls), 0, 0},
+		"expiry":  {lastTicket(2, withToken(true)), 1, 0},
+	} {
+		bounds := within(c.expiries, c.kinds)
+		var levels []int
+		_, err := ExploreObserved(t, c.program, bounds, func(soFar Result) { levels = append(levels, soFar.Preemptions+1) })
+		require.NoError(t, err)
+		require.True(t, slices.IsSorted(levels), name)
+		for bounds.Preemptions = range 2 {
+			runs, _ := slices.BinarySearch(levels, bounds.Preemptions+1)
+			require.Equal(t, explore(t, c.program, bounds).Runs, runs, name)
+		}
+	}
+}
+
+func TestSimplestFailureMayHaveMorePreemptions(t *testing.T) {
+	bounds := within(0, 1)
+	bounds.Kinds = Crash
+	result := explore(t, func(run *Run) {
+		count := 0
+		increment := func(ctx context.Context, _ *redis.Client) {
+			Step(ctx, "read")
+			read := count
+			Step(ctx, "write")
+			count = read + 1
+		}
+		processes(increment, increment)(run)
+		if count != 2 {
+			run.Fail("lost update")
+		}
+	}, bounds)
+	require.Equal(t, "ABBA", result.Schedule, "a crash fails first, but a run without a fault is simpler")
+}
+
+func TestWorkLimitAfterTwoPreemptions(t *testing.T) {
+	const steps = 8 // of each run
+	program := processes(takesSteps(steps/2), takesSteps(steps/2))
+	runsWithTwo := len(orders([]int{steps / 2, steps / 2}, -1, 2))
+	for _, c := range []struct {
+		runs, asked, tried int
+		covers             bool
+	}{
+		{1, Unlimited, -1, false},
+		{runsWithTwo - 2, Unlimited, 1, false},
+		{runsWithTwo + 2, Unlimited, 2, true},
+		{runsWithTwo + 2, 3, 2, false},
+	} {
+		bounds := DefaultBounds()
+		bounds.Expiries, bounds.MaxSteps, bounds.Preemptions = 0, c.runs*steps, c.asked
+		result, err := Explore(t, program, bounds)
+		require.NoError(t, err)
+		require.True(t, result.Stopped, c)
+		require.Equal(t, c.tried, result.Preemptions, c)
+		require.Equal(t, c.covers, result.Covers(bounds), c)
+		if c.tried >= 0 {
+			bounds.Preemptions = c.tried
+			require.False(t, explore(t, program, bounds).Stopped, "the option that a failure names fits")
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package locktest
+
+import (
+	"fmt"
+	"io"
+	"time"
+
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
+)
+
+// These say how far an exploration has got.
+const (
+	passes        = "all %s runs pass: %d processes, %s"
+	passesInPart  = "%s runs pass, among them all with %d processes, %s"
+	morePreempted = "not every run with more preemptions was tried, because the work limit of %s steps was reached; locktest.MaxSteps raises it"
+	stopped       = "not every run was tried: %s runs have used the work limit of %s steps; %s"
+	fittingLimit  = "locktest.Preemptions(%d) fits into it and passes; to try more, raise locktest.MaxSteps"
+	fewerFaults   = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
+	fewerExpiries = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
+	smallerTest   = "raise locktest.MaxSteps, or use fewer processes or steps"
+	progressLine  = "%s: %s runs so far; preemptions per run: %d"
+)
+
+// describePass says which runs were tried. The result covers its bounds.
+func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
+	runs := drawing.Thousands(result.Runs)
+	if !result.Stopped {
+		return i18n.Sprintf(passes, runs, result.Processes, bounds)
+	}
+	bounds.Preemptions = result.Preemptions
+	return i18n.Sprintf(passesInPart, runs, result.Processes, bounds) + "\n" +
+		i18n.Sprintf(morePreempted, drawing.Thousands(bounds.MaxSteps))
+}
+
+// describeStop says that the work limit was too low, and which option helps.
+func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
+	advice := i18n.Text(smallerTest)
+	switch {
+	case result.Preemptions >= 0:
+		advice = i18n.Sprintf(fittingLimit, result.Preemptions)
+	case bounds.Faults > 0:
+		advice = i18n.Text(fewerFaults)
+	case bounds.Expiries > 1:
+		advice = i18n.Sprintf(fewerExpiries, bounds.Expiries-1)
+	}
+	return i18n.Sprintf(stopped, drawing.Thousands(result.Runs), drawing.Thousands(bounds.MaxSteps), advice)
+}
+
+const progressInterval = 5 * time.Second
+
+// progress shows that a long exploration goes on. It does not use the log of the test, which go test prints only at
+// the end, and which must begin with the result.
+type progress struct {
+	output io.Writer
+	test   string
+	shown  time.Time
+}
+
+func newProgress(output io.Writer, test string) *progress { return &progress{output, test, time.Now()} }
+
+func (p *progress) show(soFar appcheck.Result) {
+	if time.Since(p.shown) >= progressInterval {
+		p.shown = time.Now()
+		fmt.Fprintln(p.output, i18n.Sprintf(progressLine, p.test, drawing.Thousands(soFar.Runs), soFar.Preemptions+1))
+	}
+}
