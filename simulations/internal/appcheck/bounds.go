@@ -26,6 +26,7 @@ const Unlimited = 1 << 30
 type Bounds struct {
 	Expiries    int
 	Delays      int // how often processes are late by up to maxDelay while another one sleeps, without an expiry
+	MaxPause    time.Duration
 	Faults      int
 	Kinds       Kinds
 	Preemptions int
@@ -36,7 +37,7 @@ type Bounds struct {
 // DefaultBounds returns the bounds of a test without options.
 func DefaultBounds() Bounds {
 	const kinds = faults.KindCrash | faults.KindLostRequest | faults.KindLostReply | faults.KindPause
-	return Bounds{Expiries: 1, Kinds: kinds, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
+	return Bounds{Expiries: 1, MaxPause: NoMaxPause, Kinds: kinds, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
 }
 
 func (b Bounds) check() error {
