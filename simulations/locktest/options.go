@@ -23,7 +23,7 @@ func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries = n }
 type Fault uint
 
 const (
-	// Crash stops a process for ever: before a step, or after Redis has executed its command.
+	// Crash stops a process for ever: before a step, or after its command or Call has had its effect.
 	Crash = Fault(faults.KindCrash)
 	// LostRequest makes a command fail that Redis has not executed.
 	LostRequest = Fault(faults.KindLostRequest)
@@ -41,10 +41,16 @@ const (
 	SlowReply = Fault(faults.KindSlowReply)
 	// LateSubscription makes the subscriptions of a process take effect 10ms after Subscribe has returned.
 	LateSubscription = Fault(faults.KindLateSubscription)
+	// Resend breaks the connection after Redis has executed a command, a script or a pipeline. The client sends all of it
+	// again in a later step, as go-redis does by default. A transaction, and a command inside Watch, is not sent again:
+	// it fails, as with LostReply.
+	Resend = Fault(faults.KindResend)
+	// FailedCall makes a Call fail: without its effect, after its effect, or with an effect at any later step.
+	FailedCall = Fault(faults.KindFailedCall)
 )
 
 // Faults sets how many faults a run can have, and of which kinds. The default is 0. Without kinds, Crash, LostRequest,
-// LostReply and Pause are tried.
+// LostReply, Pause and FailedCall are tried.
 func Faults(n int, kinds ...Fault) Option {
 	return Option{func(s *settings) {
 		s.Faults, s.Kinds = n, appcheck.DefaultBounds().Kinds

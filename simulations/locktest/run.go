@@ -14,8 +14,8 @@ import (
 // the TestingT of testify's assert and require. Assertions also work inside a process.
 type Run struct{ run *appcheck.Run }
 
-// Process adds a process with its own client. The processes are called A to D, and start in Wait. The client never
-// sends a command twice. ctx identifies the process in Step, and ends after the run.
+// Process adds a process with its own client. The processes are called A to D, and start in Wait. The client sends a
+// command twice only with the fault Resend. ctx identifies the process in Step, and ends after the run.
 func (r *Run) Process(main func(ctx context.Context, client *redis.Client)) { r.run.Process(main) }
 
 // Wait runs the processes until each has returned or crashed. Call it once. Like FailNow, it does not return if the run
@@ -47,5 +47,23 @@ func (r *Run) FailNow() {
 // Step does nothing outside of an exploration, or in its setup and its assertions.
 func Step(ctx context.Context, description string) { appcheck.Step(ctx, description) }
 
-// StepResult shows a value in the timeline, as the result of the last Step of the process. It is no step itself.
+// StepResult shows a value in the timeline, as the result of the last Step or Call of the process. It is no step itself.
 func StepResult(ctx context.Context, value any) { appcheck.StepResult(ctx, fmt.Sprint(value)) }
+
+// Call is a Step with an effect in another system, such as a commit or a payment, and returns the error of effect. With
+// the fault FailedCall, it returns a timeout instead, and the effect has happened, never happens, or happens at a later
+// step: within a minute of sleeps and waits, and before Run.Wait returns. If ctx ends before the turn of the call, there
+// is no effect, and Call returns the error of ctx.
+//
+// abort runs in place of an effect that will never happen, also if the process crashes at this step, so that a fake can
+// roll back. It can be nil. Both functions are atomic: they must not sleep, wait or send commands.
+//
+// Outside of an exploration, and in its setup and its assertions, Call only calls effect.
+func Call(ctx context.Context, description string, effect func() error, abort func()) error {
+	return appcheck.Call(ctx, description, effect, abort)
+}
+
+// OnCrash calls f if the process of ctx crashes later in this run. A fake can roll back in f, and a test can note who has
+// crashed. f runs after the abort of a Call, and must not sleep, wait or send commands. OnCrash is no step, and does
+// nothing outside of an exploration.
+func OnCrash(ctx context.Context, f func()) { appcheck.OnCrash(ctx, f) }

@@ -36,7 +36,7 @@ type Bounds struct {
 
 // DefaultBounds returns the bounds of a test without options.
 func DefaultBounds() Bounds {
-	const kinds = faults.KindCrash | faults.KindLostRequest | faults.KindLostReply | faults.KindPause
+	const kinds = faults.KindCrash | faults.KindLostRequest | faults.KindLostReply | faults.KindPause | faults.KindFailedCall
 	return Bounds{Expiries: 1, MaxPause: NoMaxPause, Kinds: kinds, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
 }
 

@@ -24,6 +24,7 @@ func (x *execution) replicate(step func()) {
 // failOver replaces the server by a replica that lacks the last writes.
 func (x *execution) failOver(lost int) {
 	x.faults++
+	x.injected = append(x.injected, faults.Failover)
 	description := i18n.Text(lostOneWrite)
 	if lost > 1 {
 		description = i18n.Sprintf(lostWrites, lost)

@@ -74,12 +74,15 @@ func (r *recorder) NameScript(sha, name string) {
 
 func (r *recorder) Endless() { r.x.refuse(i18n.Errorf(busyLoop)) }
 
-// setResult sets the result of the last call of Step in a process.
+// isStep reports whether the event is that of Step or Call, and not of a command.
+func isStep(e *trace.Event) bool { return e.Callers != nil && e.Command.Name == "" }
+
+// setResult sets the result of the last call of Step or Call in a process.
 func (r *recorder) setResult(process, result string) {
 	r.x.mu.Lock()
 	defer r.x.mu.Unlock()
 	for i := len(r.trace) - 1; i >= 0 && r.x.phase.Load() == running; i-- {
-		if e := &r.trace[i]; e.Actor == process && e.Kind == trace.Stepped {
+		if e := &r.trace[i]; e.Actor == process && isStep(e) {
 			e.Command.Reply.Text = result
 			return
 		}
@@ -114,12 +117,12 @@ func (r *recorder) withSources() trace.Trace {
 		e := &r.trace[i]
 		switch {
 		case e.Callers == nil || e.Source != "":
-		case e.Kind == trace.Stepped:
+		case isStep(e):
 			e.Source = stepLine(e.Callers[:])
 		default:
 			e.Source = sourceLine(stacktrace.Callers(e.Callers[:]))
 		}
-		if e.Callers != nil && e.Kind != trace.Stepped {
+		if e.Callers != nil && !isStep(e) {
 			e.Call = sender(stacktrace.Callers(e.Callers[:]))
 		}
 		e.Callers = nil

@@ -12,12 +12,16 @@ type Fault struct {
 	ID     ID
 	Letter string // follows a step in a schedule: "Ac"; "": no exploration injects the fault at a step of a process
 	Effect string // what happens at the command, for the game and the documentation
+	Clause string // what a failing run needs: "a reply is lost"
 	Kind   Kind   // zero: locktest.Explore does not have the fault
 	Where  Where
 
 	// Delay is true if the fault only takes time. The game leaves out the delays: a player can break every lock of the
 	// lessons without them, and they would nearly double the list of moves.
 	Delay bool
+
+	// OnlyApplications is true if locktest.Explore has the fault, but the explorer of locks does not.
+	OnlyApplications bool
 
 	// Events are those that the fault records, unless an earlier fault in All has them.
 	Events []Event
@@ -35,10 +39,13 @@ type Kind struct {
 type Where int
 
 const (
-	AnyCommand     Where = iota
-	AnyStep              // also at a call of locktest.Step, which has neither a request nor a reply
-	LastingCommand       // one that leaves something behind, of a process that neither waits in Redis nor watches keys
-	FirstStep            // of a program, because the fault lasts until its end
+	AnyCommand    Where = iota
+	CommandOrCall       // also at a call of locktest.Call
+	OnlyCall
+	ResendableCommand // one that a default client of go-redis sends again
+	AnyStep           // also at a call of locktest.Step, which has neither a request nor a reply
+	LastingCommand    // one that leaves something behind, of a process that neither waits in Redis nor watches keys
+	FirstStep         // of a program, because the fault lasts until its end
 )
 
 // Event describes a kind of event that faults record. It has either Words or a Result.
@@ -93,12 +100,17 @@ func EventOf(kind trace.Kind) Event { return events[kind] }
 // List is a part of All, in the same order.
 type List []Fault
 
-// These are the faults that a schedule can inject at a step, and their two parts.
+// InApplications has the faults that locktest.Explore can inject at a step.
+var InApplications = selectFaults(func(f Fault) bool { return f.Letter != "" })
+
+// These are the faults that the schedule of a lock can inject at a step, and their two parts.
 var (
-	AtSteps   = selectFaults(func(f Fault) bool { return f.Letter != "" })
-	Delays    = selectFaults(func(f Fault) bool { return f.Letter != "" && f.Delay })
-	Immediate = selectFaults(func(f Fault) bool { return f.Letter != "" && !f.Delay })
+	AtSteps   = selectFaults(Fault.inLocks)
+	Delays    = selectFaults(func(f Fault) bool { return f.inLocks() && f.Delay })
+	Immediate = selectFaults(func(f Fault) bool { return f.inLocks() && !f.Delay })
 )
+
+func (f Fault) inLocks() bool { return f.Letter != "" && !f.OnlyApplications }
 
 func selectFaults(keep func(Fault) bool) List {
 	return slices.DeleteFunc(slices.Clone(All), func(f Fault) bool { return !keep(f) })

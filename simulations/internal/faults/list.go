@@ -26,6 +26,9 @@ const (
 	SlowReply
 	LateSubscription
 	Failover
+	CallWithoutEffect
+	CallWithEffect
+	CallWithLateEffect
 )
 
 // Kinds is a set of kinds of faults. Users can see the values, so a new one goes to the end.
@@ -41,11 +44,14 @@ const (
 	KindReadTimeout
 	KindSlowReply
 	KindLateSubscription
+	KindResend
+	KindFailedCall
 )
 
 var (
-	crash = Kind{KindCrash, "Crash", i18n.Mark("crash"), i18n.MarkIn("fault", "a crash")}
-	delay = i18n.MarkIn("fault", "a delay")
+	crash      = Kind{KindCrash, "Crash", i18n.Mark("crash"), i18n.MarkIn("fault", "a crash")}
+	failedCall = Kind{Bit: KindFailedCall, Option: "FailedCall", Name: i18n.Mark("failed call")}
+	delay      = i18n.MarkIn("fault", "a delay")
 )
 
 // All has the faults in the order in which an exploration tries them. Callers must not change it.
@@ -59,42 +65,54 @@ var All = []Fault{
 	},
 	{
 		ID: Crash, Letter: "c", Effect: i18n.Mark("the process crashes before it sends the command"),
+		Clause: i18n.Mark("a process crashes"),
 		Kind:   crash,
 		Where:  AnyStep,
 		Events: []Event{{Kind: trace.Crashed, Words: i18n.Mark("crashes")}},
 	},
 	{
 		ID: CrashAfter, Letter: "k", Effect: i18n.Mark("Redis executes it, and then the process crashes"),
-		Kind: crash,
+		Clause: i18n.Mark("a process crashes"),
+		Kind:   crash,
+		Where:  CommandOrCall,
 	},
 	{
 		ID: LoseRequest, Letter: "q", Effect: i18n.Mark("the request is lost"),
+		Clause: i18n.Mark("a request is lost"),
 		Kind:   Kind{KindLostRequest, "LostRequest", i18n.Mark("lost request"), i18n.MarkIn("fault", "a lost request")},
 		Events: []Event{{Kind: trace.Lost, Result: i18n.Mark("no reply"), Unanswered: true, Excuses: KeyLeft}},
 	},
 	{
 		ID: LoseReply, Letter: "r", Effect: i18n.Mark("Redis executes it, but the reply is lost"),
-		Kind: Kind{KindLostReply, "LostReply", i18n.Mark("lost reply"), i18n.MarkIn("fault", "a lost reply")},
+		Clause: i18n.Mark("a reply is lost"),
+		Kind:   Kind{KindLostReply, "LostReply", i18n.Mark("lost reply"), i18n.MarkIn("fault", "a lost reply")},
 		Events: []Event{
 			{Kind: trace.ReplyLost, Words: i18n.Mark("reply lost"), Waits: true, Unanswered: true, Excuses: EarlyLoss},
 		},
 	},
 	{
 		ID: PauseAfter, Letter: "s", Effect: i18n.Mark("Redis executes it, and then the process is paused"),
-		Kind: Kind{KindPause, "Pause", i18n.Mark("pause"), i18n.MarkIn("fault", "a pause")},
+		Clause: i18n.Mark("a process is paused before a reply"),
+		Kind:   Kind{KindPause, "Pause", i18n.Mark("pause"), i18n.MarkIn("fault", "a pause")},
+		Where:  CommandOrCall,
 	},
 	{
-		ID: Resend, Effect: i18n.Mark("Redis executes it, the connection breaks, and the client sends it again"),
+		ID: Resend, Letter: "g", Effect: i18n.Mark("Redis executes it, the connection breaks, and the client sends it again"),
+		Clause: i18n.Mark("a command is sent twice"),
+		Kind:   Kind{Bit: KindResend, Option: "Resend", Name: i18n.Mark("resent command")},
+		Where:  ResendableCommand, OnlyApplications: true,
 		Events: []Event{{Kind: trace.Resent, Words: i18n.Mark("reply lost, resent"), Waits: true, Unanswered: true}},
 	},
 	{
 		ID: Failover, Effect: i18n.Mark("Redis loses its latest writes"),
-		Kind: Kind{Bit: KindFailover, Option: "Failover", Name: i18n.Mark("failover of Redis")},
+		Clause: i18n.Mark("Redis loses writes in a failover"),
+		Kind:   Kind{Bit: KindFailover, Option: "Failover", Name: i18n.Mark("failover of Redis")},
 	},
 	{
 		ID: LateRequest, Letter: "l", Effect: i18n.Mark("the client gives up, and Redis executes the request later"),
-		Kind:  Kind{KindLateRequest, "LateRequest", i18n.Mark("late request"), delay},
-		Where: LastingCommand, Delay: true,
+		Clause: i18n.Mark("a request arrives late"),
+		Kind:   Kind{KindLateRequest, "LateRequest", i18n.Mark("late request"), delay},
+		Where:  LastingCommand, Delay: true,
 		Events: []Event{
 			{Kind: trace.Delayed, Result: i18n.Mark("delayed"), Unanswered: true, Excuses: KeyLeft | EarlyLoss},
 			{Kind: trace.ArrivedLate, Words: i18n.Mark("late request arrives")},
@@ -103,6 +121,7 @@ var All = []Fault{
 	{
 		ID: TimeOut, Letter: "o",
 		Effect: i18n.Mark("Redis executes it, and the client waits for the lost reply until its read timeout"),
+		Clause: i18n.Mark("a command times out"),
 		Kind:   Kind{KindReadTimeout, "ReadTimeout", i18n.Mark("read timeout"), delay},
 		Delay:  true,
 		Events: []Event{
@@ -111,8 +130,9 @@ var All = []Fault{
 	},
 	{
 		ID: SlowReply, Letter: "z", Effect: i18n.Mark("Redis executes it, but the reply is slow"),
-		Kind:  Kind{KindSlowReply, "SlowReply", i18n.Mark("slow reply"), delay},
-		Delay: true,
+		Clause: i18n.Mark("a reply is slow"),
+		Kind:   Kind{KindSlowReply, "SlowReply", i18n.Mark("slow reply"), delay},
+		Delay:  true,
 		Events: []Event{
 			{Kind: trace.ReplyDelayed, Words: i18n.Mark("reply delayed"), Waits: true, Excuses: EarlyLoss},
 			{Kind: trace.ReplyArrived, Words: i18n.Mark("reply arrives"), Waits: true, Excuses: EarlyLoss | LateReturn},
@@ -120,7 +140,23 @@ var All = []Fault{
 	},
 	{
 		ID: LateSubscription, Letter: "u", Effect: i18n.Mark("the subscriptions of the process take effect late"),
-		Kind:  Kind{KindLateSubscription, "LateSubscription", i18n.Mark("late subscription"), delay},
-		Where: FirstStep, Delay: true,
+		Clause: i18n.Mark("a subscription takes effect late"),
+		Kind:   Kind{KindLateSubscription, "LateSubscription", i18n.Mark("late subscription"), delay},
+		Where:  FirstStep, Delay: true,
+	},
+	{
+		ID: CallWithoutEffect, Letter: "n", Effect: i18n.Mark("a `Call` fails, and has no effect"),
+		Clause: i18n.Mark("a call fails without an effect"),
+		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
+	},
+	{
+		ID: CallWithEffect, Letter: "e", Effect: i18n.Mark("a `Call` has its effect, and then fails"),
+		Clause: i18n.Mark("a call fails after its effect"),
+		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
+	},
+	{
+		ID: CallWithLateEffect, Letter: "y", Effect: i18n.Mark("a `Call` fails, and has its effect later"),
+		Clause: i18n.Mark("a call fails and takes effect later"),
+		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
 	},
 }

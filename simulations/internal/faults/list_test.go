@@ -24,7 +24,10 @@ func TestNothingIsListedTwice(t *testing.T) {
 func TestFaultsHaveTheirWords(t *testing.T) {
 	for _, f := range All {
 		require.NotEmpty(t, f.Effect, f.ID)
-		if f.Letter != "" {
+		require.Equal(t, f.Kind.Bit != 0, f.Clause != "", f.Effect)
+		if f.OnlyApplications {
+			require.NotContains(t, []string{f.Kind.Option, f.Kind.Name}, "", f.Effect)
+		} else if f.Letter != "" {
 			require.NotContains(t, []string{f.Kind.Option, f.Kind.Name, f.Kind.Noun}, "", f.Effect)
 		}
 		for _, e := range f.Events {

@@ -16,7 +16,7 @@ func TestSplit(t *testing.T) {
 }
 
 func TestParseStepReadsWhatStepWrites(t *testing.T) {
-	for _, f := range append(faults.List{{ID: faults.None}}, faults.AtSteps...) {
+	for _, f := range append(faults.List{{ID: faults.None}}, faults.InApplications...) {
 		for want := range 12 {
 			step := Step("C", want) + f.Letter
 			process, nth, fault := ParseStep(step)
@@ -29,8 +29,8 @@ func TestParseStepReadsWhatStepWrites(t *testing.T) {
 }
 
 func TestEachLetterHasOneMeaning(t *testing.T) {
-	letters := FaultLetters + Tick + Wait + Failover + Arrival
-	for _, f := range faults.AtSteps {
+	letters := allFaultLetters + Tick + Wait + Failover + Arrival
+	for _, f := range faults.InApplications {
 		require.Regexp(t, `^[a-z]$`, f.Letter)
 		require.Equal(t, 1, strings.Count(letters, f.Letter), f.Letter)
 		require.NotContains(t, "abd", f.Letter, "the game reads it as a process")

@@ -25,7 +25,7 @@ const recovery = time.Minute
 func TestFaults(t *testing.T) {
 	table := describeFault(t, faults.Fault{Effect: "no fault"})
 	for _, f := range faults.All {
-		if f.ID != faults.Failover { // it happens to a server, and package appcheck injects it
+		if f.ID != faults.Failover && f.Where != faults.OnlyCall { // package appcheck injects these
 			table += "\n" + describeFault(t, f)
 		}
 	}

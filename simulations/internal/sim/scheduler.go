@@ -16,7 +16,9 @@ type Step struct {
 	Since       time.Duration // when it arrived
 	Schedulable bool          // the driver chooses when it happens: a command, or a call of YieldStep
 	IsCommand   bool
-	Context     context.Context // of a command that has not been sent; nil otherwise
+	IsCall      bool            // see YieldCall
+	Resendable  bool            // the fault Resend applies to the command
+	Context     context.Context // of a command or a call that has not been sent; nil otherwise
 	ReadTimeout time.Duration   // of such a command; 0: none
 
 	// A driver sets these before the step resumes, so that the command is not executed.

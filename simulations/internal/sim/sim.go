@@ -41,6 +41,9 @@ type Config struct {
 	// FreezeCrashed blocks each goroutine of a crashed process at its next yield point, until Close.
 	// Otherwise they exit, and the context of the process ends at the crash.
 	FreezeCrashed bool
+
+	// ResendIsStep makes the second attempt after the fault Resend a step. Otherwise it follows at once.
+	ResendIsStep bool
 }
 
 // Runtime is one run.

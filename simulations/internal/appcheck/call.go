@@ -1,0 +1,187 @@
+package appcheck
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"runtime"
+	"slices"
+	"time"
+
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/trace"
+)
+
+// errCallFailed is the same for all faults, because a caller cannot tell them apart.
+var errCallFailed = fmt.Errorf("the call has no reply: %w", os.ErrDeadlineExceeded)
+
+// A late effect cannot stay away for ever, because processes may wait or poll for it.
+const (
+	maxLateTime  = time.Minute
+	maxLateSteps = 200
+)
+
+// call is one use of Call in a process.
+type call struct {
+	process     *process
+	description string
+	callers     *[32]uintptr
+	effect      func() error
+	abort       func()
+
+	// A late effect happens at the latest when execution.slept or the number of steps reaches these.
+	dueTime  time.Duration
+	dueSteps int
+}
+
+// Call is a Step with an effect, and can fail. Either effect or abort runs. Package locktest documents it.
+func Call(ctx context.Context, description string, effect func() error, abort func()) error {
+	p := steppingProcess(ctx)
+	if p == nil {
+		return effect()
+	}
+	if abort == nil {
+		abort = func() {}
+	}
+	c := &call{process: p, description: description, callers: new([32]uintptr), effect: effect, abort: abort}
+	runtime.Callers(2, c.callers[:])
+	token := p.NewRunToken()
+	defer token.Release()
+
+	fault := c.awaitTurn(ctx, token)
+	switch {
+	case ctx.Err() != nil:
+		c.record(trace.Stepped, i18n.Text(callNotMade))
+		abort()
+		return ctx.Err()
+	case fault == faults.CallWithoutEffect:
+		c.record(trace.Lost, "")
+		abort()
+		return errCallFailed
+	case fault == faults.CallWithLateEffect:
+		c.record(trace.Delayed, "")
+		c.delay()
+		return errCallFailed
+	}
+	err := c.takeEffect()
+	if fault == faults.CallWithEffect {
+		p.Record(trace.Event{Kind: trace.ReplyLost})
+		return errCallFailed
+	}
+	token.FinishCall(fault)
+	return err
+}
+
+// awaitTurn returns the fault of the call. If the process crashes meanwhile, it does not return, and Ended aborts the call.
+func (c *call) awaitTurn(ctx context.Context, token *sim.RunToken) faults.ID {
+	p := c.process
+	p.x.mu.Lock()
+	p.waitingCalls = append(p.waitingCalls, c)
+	p.x.mu.Unlock()
+
+	fault := token.YieldCall(ctx, stepPoint, stepSortKey(c.description, c.callers))
+
+	p.x.mu.Lock()
+	defer p.x.mu.Unlock()
+	p.waitingCalls = slices.DeleteFunc(p.waitingCalls, func(other *call) bool { return other == c })
+	return fault
+}
+
+func (c *call) record(kind trace.Kind, result string) {
+	event := trace.Event{Kind: kind, Call: c.description, Callers: c.callers}
+	event.Command.Reply.Text = result
+	c.process.Record(event)
+}
+
+func (c *call) takeEffect() error {
+	c.record(trace.Stepped, "")
+	err := c.effect()
+	if err != nil {
+		c.process.x.recorder.setResult(c.process.Name, err.Error())
+	}
+	return err
+}
+
+// delay leaves the effect to a step "x". The processes that wait for it keep half of their time limit.
+func (c *call) delay() {
+	x := c.process.x
+	c.dueTime = x.slept + min(maxLateTime, (x.bounds.TimeLimit-x.slept)/2)
+	c.dueSteps = len(x.taken) + maxLateSteps
+	x.lateCalls = append(x.lateCalls, c)
+}
+
+// lateCallDue reports whether the oldest late effect must be the next step.
+func (x *execution) lateCallDue() bool {
+	return len(x.lateCalls) > 0 && (x.slept >= x.lateCalls[0].dueTime || len(x.taken) >= x.lateCalls[0].dueSteps)
+}
+
+// idleLimit returns the value of x.slept up to which time can pass without a step.
+func (x *execution) idleLimit() time.Duration {
+	if len(x.lateCalls) > 0 {
+		return x.lateCalls[0].dueTime
+	}
+	return x.bounds.TimeLimit
+}
+
+// arrive lets the nth of the late calls and late requests take effect. The calls come first.
+func (x *execution) arrive(nth int) {
+	if nth >= len(x.lateCalls) {
+		x.runtime.DeliverLate(nth - len(x.lateCalls))
+		return
+	}
+	c := x.lateCalls[nth]
+	x.lateCalls = slices.Delete(x.lateCalls, nth, nth+1)
+	c.process.Record(trace.Event{Kind: trace.ArrivedLate})
+	c.process.inOtherSystem(func() { _ = c.takeEffect() }) // no process receives the result
+	x.runtime.RunUntilBlocked()
+}
+
+// Ended tells the fakes of a crash, at whichever step it happens.
+func (r *recorder) Ended(ended *sim.Process) {
+	x := r.x
+	if x.phase.Load() != running {
+		return
+	}
+	p := x.processes[ended.Index]
+	x.mu.Lock()
+	calls, onCrash := slices.Clone(p.waitingCalls), p.onCrash
+	x.mu.Unlock()
+	for _, c := range calls {
+		p.inOtherSystem(c.abort)
+	}
+	for _, f := range onCrash {
+		p.inOtherSystem(f)
+	}
+}
+
+// inOtherSystem runs code of a fake that happens without the process, which may have ended. The code is atomic, so it
+// takes no steps, and must not block.
+func (p *process) inOtherSystem(code func()) {
+	x, done := p.x, make(chan struct{})
+	go func() {
+		defer close(done)
+		x.otherSystem.Store(new(currentGoroutine()))
+		defer x.otherSystem.Store(nil)
+		x.protect(p.Name, code)
+	}()
+	blocked := time.NewTimer(time.Nanosecond) // the clock moves only when all goroutines are blocked
+	defer blocked.Stop()
+	select {
+	case <-done:
+	case <-blocked.C:
+		x.refuse(i18n.Errorf(blockedEffect))
+	}
+}
+
+// isOtherSystem reports whether inOtherSystem has started the calling goroutine.
+func (x *execution) isOtherSystem() bool {
+	goroutine := x.otherSystem.Load()
+	return goroutine != nil && *goroutine == currentGoroutine()
+}
+
+const (
+	callNotMade   = "not sent: its context has ended"
+	blockedEffect = "a function that was passed to Call or OnCrash sleeps, waits or sends a command; do that before Call, or in a process"
+)
