@@ -140,7 +140,7 @@ func TestTimelinesOfCallsAndResends(t *testing.T) {
 		client.Incr(ctx, "n")
 	})
 	var text strings.Builder
-	for _, steps := range []string{"A", "An", "Ae", "Ay", "Ak", "As", "AAg"} {
+	for _, steps := range []string{"A", "An", "Ah", "Ay", "Ak", "As", "AAg"} {
 		result, err := Replay(t, program, DefaultBounds(), steps)
 		require.NoError(t, err)
 		require.Contains(t, result.Trace[0].Source, "call_test.go:")

@@ -150,7 +150,7 @@ var All = []Fault{
 		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
 	},
 	{
-		ID: CallWithEffect, Letter: "e", Effect: i18n.Mark("a `Call` has its effect, and then fails"),
+		ID: CallWithEffect, Letter: "h", Effect: i18n.Mark("a `Call` has its effect, and then fails"),
 		Clause: i18n.Mark("a call fails after its effect"),
 		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
 	},
