@@ -3,11 +3,14 @@ package locktest
 import (
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 // These say how far an exploration has got.
@@ -15,7 +18,10 @@ const (
 	passes        = "all %s runs pass: %d processes, %s"
 	passesInPart  = "%s runs pass, among them all with %d processes, %s"
 	morePreempted = "not every run with more preemptions was tried, because the work limit of %s steps was reached; locktest.MaxSteps raises it"
-	stopped       = "not every run was tried: %s runs have used the work limit of %s steps; %s"
+	faultsLeft    = "faults that were not tried (see locktest.Faults): %s"
+	cutOff        = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
+	noneCutOff    = "no goroutine was cut off"
+	stopped       = "not every run was tried: %s runs have used the work limit of %s steps"
 	fittingLimit  = "locktest.Preemptions(%d) fits into it and passes; to try more, raise locktest.MaxSteps"
 	fewerFaults   = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
 	fewerExpiries = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
@@ -31,8 +37,27 @@ func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
 	}
 	bounds.Preemptions = result.Preemptions
 	return i18n.Sprintf(passesInPart, runs, result.Processes, bounds) + "\n" +
-		i18n.Sprintf(morePreempted, drawing.Thousands(bounds.MaxSteps))
+		wrap(i18n.Sprintf(morePreempted, drawing.Thousands(bounds.MaxSteps)))
 }
+
+// describeOmissions says what a pass does not cover.
+func describeOmissions(result appcheck.Result, bounds appcheck.Bounds) (text string) {
+	var untried []string
+	for _, kind := range faults.AllKinds.Members() {
+		if bounds.Faults == 0 || bounds.Kinds&kind.Bit == 0 {
+			untried = append(untried, kind.Option)
+		}
+	}
+	if len(untried) > 0 {
+		text = wrap(i18n.Sprintf(faultsLeft, strings.Join(untried, i18n.TextIn("enumeration", ", ")))) + "\n"
+	}
+	if result.CutOff {
+		return text + wrap(i18n.Sprintf(cutOff, trace.Seconds(appcheck.FollowTime)))
+	}
+	return text + i18n.Text(noneCutOff)
+}
+
+func wrap(text string) string { return strings.TrimSuffix(drawing.Fill(logColumns, text), "\n") }
 
 // describeStop says that the work limit was too low, and which option helps.
 func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
@@ -45,7 +70,7 @@ func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
 	case bounds.Expiries > 1:
 		advice = i18n.Sprintf(fewerExpiries, bounds.Expiries-1)
 	}
-	return i18n.Sprintf(stopped, drawing.Thousands(result.Runs), drawing.Thousands(bounds.MaxSteps), advice)
+	return i18n.Sprintf(stopped, drawing.Thousands(result.Runs), drawing.Thousands(bounds.MaxSteps)) + "\n" + wrap(advice)
 }
 
 const progressInterval = 5 * time.Second

@@ -37,13 +37,13 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	case err != nil:
 		t.Fatal(i18n.Sprintf(cannotExplore, err))
 	case result.Failure != "":
-		t.Fatal(describeFailure(result, call))
+		t.Fatal(describeNeeds(result, s.Bounds) + describeFailure(result, call))
 	case !result.Covers(s.Bounds):
 		t.Fatal(describeStop(result, s.Bounds))
 	case s.schedule != "":
 		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
 	default:
-		t.Log(describePass(result, s.Bounds))
+		t.Log(describePass(result, s.Bounds) + "\n" + describeOmissions(result, s.Bounds))
 		if s.Expiries > 0 && !result.Expired {
 			t.Log(i18n.Text(noExpiry))
 		}
@@ -68,8 +68,7 @@ const (
 	replayPasses   = "only the run %s was tried, and it passes:"
 	randomSelect   = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
 	equalSteps     = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
-	noExpiry       = "no expiry was tried, because no key had a TTL before a step"
-	runFails       = "a run fails:"
+	noExpiry       = "no expiry was tried, because no TTL could end during a pause"
 	failsSometimes = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
 	repeatRun      = "Repeat this run:"
 )
@@ -82,7 +81,7 @@ var ownFrames = regexp.MustCompile(`(?m)^[ \t]+.*(/simulations/(internal/\w+/[a-
 
 func describeFailure(result appcheck.Result, call call) string {
 	message := strings.Trim(ownFrames.ReplaceAllString(result.Failure, ""), "\n")
-	text := i18n.Text(runFails) + "\n" + message + "\n\n" + drawing.Rows(result.Trace, logColumns) + "\n"
+	text := message + "\n\n" + drawing.Rows(result.Trace, logColumns) + "\n"
 	if strings.HasSuffix(result.Schedule, schedule.RetrySuffix) {
 		text += drawing.Fill(logColumns, i18n.Text(failsSometimes))
 	}

@@ -21,6 +21,7 @@ func TestExploreInAnotherModule(t *testing.T) {
 		"--- PASS: TestParallel ",
 		"runs pass: 2 processes, no expiry, up to 1 fault (crash)",
 		"failover: Redis loses its last write",
+		"locktest.Faults(0) excludes",
 		"--- FAIL: TestWorkLimit", "raise locktest.MaxSteps",
 		"cannot explore this test: the options Expiries, Faults and Preemptions must not be negative",
 		"pass run instead of t",

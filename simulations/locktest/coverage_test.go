@@ -1,0 +1,58 @@
+package locktest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/golden"
+)
+
+func boundsOf(options ...Option) appcheck.Bounds {
+	s := settings{Bounds: appcheck.DefaultBounds()}
+	for _, option := range options {
+		option.apply(&s)
+	}
+	return s.Bounds
+}
+
+func TestWordsOfResults(t *testing.T) {
+	var out strings.Builder
+	for _, length := range []time.Duration{time.Millisecond, time.Second, 10001 * time.Millisecond, 24 * time.Hour} {
+		fmt.Fprintln(&out, describeNeeds(appcheck.Result{Pauses: []appcheck.Pause{{Process: "A", Length: length}}}, boundsOf()))
+	}
+	lostReply := appcheck.Result{Faults: []faults.ID{faults.LoseReply}}
+	several := appcheck.Result{
+		Pauses: []appcheck.Pause{{Process: "B", Length: 5 * time.Second}}, Faults: []faults.ID{faults.Crash, faults.CrashAfter},
+	}
+	fmt.Fprintln(&out, describeNeeds(appcheck.Result{}, boundsOf()))
+	fmt.Fprintln(&out, describeNeeds(lostReply, boundsOf(Faults(1))))
+	fmt.Fprintln(&out, describeNeeds(lostReply, boundsOf(Faults(1, LostReply))))
+	fmt.Fprintln(&out, describeNeeds(several, boundsOf(Faults(2))))
+
+	stoppedAfter := func(preemptions int) appcheck.Result {
+		return appcheck.Result{Runs: 20_000, Processes: 3, Stopped: true, Preemptions: preemptions}
+	}
+	for _, text := range []string{
+		describePass(stoppedAfter(3), boundsOf()),
+		describeOmissions(appcheck.Result{}, boundsOf()),
+		describeOmissions(appcheck.Result{CutOff: true}, boundsOf(Faults(1))),
+		describeOmissions(appcheck.Result{}, boundsOf(Faults(1, Fault(faults.AllKinds)))),
+		describeStop(stoppedAfter(1), boundsOf()),
+		describeStop(stoppedAfter(-1), boundsOf(Faults(2))),
+		describeStop(stoppedAfter(-1), boundsOf(Expiries(3))),
+		describeStop(stoppedAfter(-1), boundsOf()),
+	} {
+		fmt.Fprint(&out, text, "\n\n")
+	}
+
+	p := newProgress(&out, "TestOrders")
+	p.show(appcheck.Result{Runs: 1}) // too early
+	p.shown = p.shown.Add(-progressInterval)
+	p.show(stoppedAfter(1))
+	p.show(stoppedAfter(2)) // too early again
+	golden.Require(t, "results", out.String())
+}

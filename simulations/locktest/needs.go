@@ -1,0 +1,74 @@
+package locktest
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
+)
+
+// These say what a failing run needs, so that the reader can decide whether it can happen in production.
+const (
+	needsNothing  = "a run fails without a pause or a fault:"
+	needsEvents   = "a run fails if %s"
+	isPaused      = "%s is paused for %s"
+	excludesPause = "locktest.MaxPause(%s) excludes such a pause"
+	excludesKind  = "locktest.Faults without %s excludes this run"
+	excludesAll   = "locktest.Faults(0) excludes this run"
+)
+
+// describeNeeds returns the first lines of a failure: the pauses and faults of the run, and the options that exclude them.
+func describeNeeds(result appcheck.Result, bounds appcheck.Bounds) string {
+	var needs, options []string
+	var longest time.Duration
+	for _, pause := range result.Pauses {
+		needs = append(needs, i18n.Sprintf(isPaused, pause.Process, trace.Seconds(pause.Length)))
+		longest = max(longest, pause.Length)
+	}
+	if longest > 0 {
+		options = append(options, i18n.Sprintf(excludesPause, shorterPause(longest)))
+	}
+	for _, id := range result.Faults {
+		needs = append(needs, i18n.Lookup(faults.Of(id).Clause))
+		kind := faults.Of(id).Kind
+		option := i18n.Sprintf(excludesKind, kind.Option)
+		if bounds.Kinds == kind.Bit { // without any kind, Faults would try the default ones
+			option = i18n.Text(excludesAll)
+		}
+		if !slices.Contains(options, option) {
+			options = append(options, option)
+		}
+	}
+	if len(needs) == 0 {
+		return i18n.Text(needsNothing) + "\n"
+	}
+	text := drawing.Fill(logColumns, i18n.Sprintf(needsEvents, strings.Join(needs, i18n.TextIn("needs", " and "))))
+	for _, option := range options {
+		text += "(" + option + ")\n"
+	}
+	return text
+}
+
+// shorterPause returns the Go expression of a round duration that is clearly shorter than a pause.
+func shorterPause(pause time.Duration) string {
+	for _, round := range []struct {
+		length time.Duration
+		code   string
+	}{
+		{time.Hour, "time.Hour"},
+		{time.Minute, "time.Minute"},
+		{time.Second, "time.Second"},
+		{100 * time.Millisecond, "100*time.Millisecond"},
+		{time.Millisecond, "time.Millisecond"},
+	} {
+		if 2*round.length <= pause {
+			return round.code
+		}
+	}
+	return "0"
+}
