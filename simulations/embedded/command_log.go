@@ -45,7 +45,8 @@ func (s *Server) recordCommands() {
 		if peer.ClientName != internalPeer { // the command has been recorded already
 			log.recordWhenExecuted(m, peer, command, args)
 		}
-		return s.handleScript(peer, command, args) || s.correct(peer, command, args) || handleTime(peer, command, args)
+		return s.handleScript(peer, command, args) || s.correct(peer, command, args) || handleTime(peer, command, args) ||
+			s.handleBlocking(peer, command, args)
 	})
 }
 

@@ -35,6 +35,7 @@ type Server struct {
 	inboxes       sync.Map // redis.UniversalClient -> *inbox
 	subscriptions sync.Map // redis.UniversalClient -> *subscriptionLog
 	published     publications
+	waiters       *waiters    // nil: miniredis blocks the commands
 	singleCommand atomic.Bool // the client has sent one command, and no pipeline
 	strict        bool        // no time passes while a client reads without a pause
 }
@@ -61,6 +62,7 @@ func (s *Server) Connect() redis.UniversalClient {
 		DisableIdentity:          true,
 		MaxRetries:               -1,
 		DialerRetries:            1,
+		PipelinePoolSize:         -1, // newer clients would have a second pool, with large buffers
 		ReadBufferSize:           512,
 		WriteBufferSize:          512,
 		MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled},
@@ -89,6 +91,7 @@ var errRefused = &net.OpError{Op: "dial", Net: "tcp", Err: errors.New("connectio
 
 // Carry calls send, which sends the commands. The lease counts exclude an aborted transaction.
 func (s *Server) Carry(cmds []redis.Cmder, send func() error) (err error) {
+	defer s.serveWaiters()
 	defer func() { s.log.recordErrors(cmds, err) }()
 	s.singleCommand.Store(len(cmds) == 1)
 	if len(cmds) == 1 {

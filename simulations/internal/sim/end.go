@@ -91,6 +91,9 @@ func (rt *Runtime) GoroutineEnded() bool { return rt.goroutineEnded.Load() }
 // Close ends the processes and the servers. Goroutines that sleep get some time to notice it.
 func (rt *Runtime) Close() {
 	rt.endProcesses()
+	if rt.FreezeCrashed { // a goroutine at a yield point may hold a mutex that another one needs when the context ends
+		rt.RunUntilBlocked()
+	}
 	for _, p := range rt.Processes {
 		p.cancel()
 		if rt.FreezeCrashed { // one process at a time runs its deferred calls, which may share memory

@@ -30,6 +30,8 @@ type Step struct {
 	inFlight     bool // a command between its process and the server: it always resumes
 	wokenByOther bool // it arrived without the run token: the command of another process may have woken it
 	resumed      chan struct{}
+	round        int      // Runtime.resumes when it arrived
+	rank         []uint64 // see Config.Rank
 }
 
 // RunClock lets d pass. Steps that become due meanwhile run in order, and a key that expires is observed at
@@ -145,10 +147,11 @@ func (rt *Runtime) addStep(s *Step) {
 		}
 		return 0
 	}
+	s.round = rt.resumes
 	rt.pending = append(rt.pending, s)
 	slices.SortStableFunc(rt.pending, func(s, other *Step) int {
 		return cmp.Or(cmp.Compare(s.Since, other.Since), cmp.Compare(s.Point, other.Point), cmp.Compare(s.SortKey, other.SortKey),
-			woken(s)-woken(other), cmp.Compare(s.token.server, other.token.server))
+			woken(s)-woken(other), cmp.Compare(s.token.server, other.token.server), s.round-other.round, slices.Compare(other.rank, s.rank))
 	})
 }
 
@@ -161,6 +164,7 @@ func (rt *Runtime) resume(s *Step) {
 		s.Process.call.steps++
 	}
 	rt.running = s.token
+	rt.resumes++
 	close(s.resumed)
 }
 

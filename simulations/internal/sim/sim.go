@@ -16,6 +16,7 @@
 package sim
 
 import (
+	"context"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -44,6 +45,13 @@ type Config struct {
 
 	// ResendIsStep makes the second attempt after the fault Resend a step. Otherwise it follows at once.
 	ResendIsStep bool
+
+	// Rank, if set, orders the steps that look the same and arrive together, the highest first. The goroutine of the
+	// step calls it.
+	Rank func(*Step) []uint64
+
+	// BeforeCommand, if set, is called by each goroutine that sends a command with a client of the process.
+	BeforeCommand func(context.Context, *Process)
 }
 
 // Runtime is one run.
@@ -62,6 +70,7 @@ type Runtime struct {
 	running *RunToken     // of the goroutine that runs; nil: none
 	arrived chan struct{} // has a value if a goroutine has reached a yield point
 	closed  chan struct{}
+	resumes int // how many steps were resumed
 
 	interactions   atomic.Int32      // see Interactions
 	goroutineEnded atomic.Bool       // see GoroutineEnded

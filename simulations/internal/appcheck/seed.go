@@ -1,0 +1,67 @@
+package appcheck
+
+import (
+	"math/rand"
+	randv2 "math/rand/v2"
+	"sync"
+	"syscall"
+)
+
+// Jitter from math/rand must be the same in every run, but the whole test binary shares one generator. So a run gets
+// a fixed seed, and has the generator to itself, only after a run of its exploration may have drawn a number. Other
+// explorations stay parallel, and between the runs, the seed is random.
+
+// generator is the global generator of math/rand.
+var generator struct {
+	users sync.RWMutex // a run with the fixed seed excludes all other runs
+
+	mu    sync.Mutex
+	twin  *rand.Rand // has the same state, unless somebody has drawn a number
+	draws int        // how often that was noticed
+}
+
+const fixedSeed = 1
+
+// withGenerator calls run, with the fixed seed or with any. It reports whether math/rand was used meanwhile, perhaps
+// by a parallel test.
+func withGenerator(fixed bool, run func()) (used bool) {
+	if fixed {
+		generator.users.Lock()
+		defer generator.users.Unlock()
+		setSeed(fixedSeed)
+		defer setSeed(randv2.Int64())
+	} else {
+		generator.users.RLock()
+		defer generator.users.RUnlock()
+	}
+	before := countDraws()
+	run()
+	return countDraws() != before
+}
+
+// countDraws returns a number that grows if math/rand was used since the last call.
+func countDraws() int {
+	generator.mu.Lock()
+	defer generator.mu.Unlock()
+	if generator.twin == nil || generator.twin.Uint64() != rand.Uint64() {
+		generator.draws++
+		setSeed(randv2.Int64())
+	}
+	return generator.draws
+}
+
+// setSeed enables rand.Seed only for this call: code that seeds with the time would get equal tokens from a simulated
+// clock. Package os would add each access to the log of go test. The caller excludes all other calls.
+func setSeed(seed int64) {
+	const variable = "GODEBUG"
+	settings, wasSet := syscall.Getenv(variable)
+	_ = syscall.Setenv(variable, settings+",randseednop=0")
+	//lint:ignore SA1019 the code under test uses the global generator
+	rand.Seed(seed)
+	generator.twin = rand.New(rand.NewSource(seed))
+	if wasSet {
+		_ = syscall.Setenv(variable, settings)
+	} else {
+		_ = syscall.Unsetenv(variable)
+	}
+}
