@@ -17,6 +17,7 @@ const (
 	needsNothing  = "a run fails without a pause or a fault:"
 	needsEvents   = "a run fails if %s"
 	isPaused      = "%s is paused for %s"
+	repeated      = "%s %d times"
 	excludesPause = "locktest.MaxPause(%s) excludes such a pause"
 	excludesKind  = "locktest.Faults without %s excludes this run"
 	excludesAll   = "locktest.Faults(0) excludes this run"
@@ -47,11 +48,29 @@ func describeNeeds(result appcheck.Result, bounds appcheck.Bounds) string {
 	if len(needs) == 0 {
 		return i18n.Text(needsNothing) + "\n"
 	}
-	text := drawing.Fill(logColumns, i18n.Sprintf(needsEvents, strings.Join(needs, i18n.TextIn("needs", " and "))))
+	text := drawing.Fill(logColumns, i18n.Sprintf(needsEvents, enumerate(needs)))
 	for _, option := range options {
 		text += "(" + option + ")\n"
 	}
 	return text
+}
+
+// enumerate joins clauses, and names each of them once.
+func enumerate(clauses []string) string {
+	counts := map[string]int{}
+	var different []string
+	for _, clause := range clauses {
+		if counts[clause] == 0 {
+			different = append(different, clause)
+		}
+		counts[clause]++
+	}
+	for i, clause := range different {
+		if counts[clause] > 1 {
+			different[i] = i18n.Sprintf(repeated, clause, counts[clause])
+		}
+	}
+	return strings.Join(different, i18n.TextIn("needs", " and "))
 }
 
 // shorterPause returns the Go expression of a round duration that is clearly shorter than a pause.
