@@ -15,9 +15,14 @@ type settings struct {
 	schedule string
 }
 
-// Expiries sets how often in a run all processes are slow until the TTL of a key ends. The default is 1. With 0, time
-// passes only while every process sleeps or waits.
-func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries = n }} }
+// Expiries sets how often in a run processes are paused: n times until a TTL or the deadline of a context ends, and n
+// times until another process wakes up. The default is 1. With 0, time passes only while every process sleeps or
+// waits, so a short sleep can hide a bug; prefer MaxPause.
+func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.Delays = n, n }} }
+
+// MaxPause sets how long a process can be paused at one step. MaxPause(time.Second) means that processes are slow, but
+// that no lease of ten seconds ends. By default, a pause lasts until a TTL or a deadline ends, or less than a second.
+func MaxPause(d time.Duration) Option { return Option{func(s *settings) { s.MaxPause = d }} }
 
 // Fault is a kind of fault.
 type Fault uint

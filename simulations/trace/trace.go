@@ -26,6 +26,7 @@ type Event struct {
 	Error string        `json:"error,omitempty"`   // that the call returned
 	Fence string        `json:"fence,omitempty"`   // the fencing token of a write; "" if the lock has none
 	Jump  time.Duration `json:"jump,omitempty"`    // of a server's clock
+	Lasts time.Duration `json:"lasts,omitempty"`   // a pause in the run of an application
 
 	Command Command      `json:"command,omitzero"`
 	Source  string       `json:"source,omitempty"` // the line of the lock that sent Command: "lock.go:71"; "" if the lock is not written in Go
@@ -54,6 +55,7 @@ const (
 	Carried      Kind = "carried out"   // Command, with its reply
 	Sent         Kind = "sent"          // Command, and Redis delays its reply: it blocks
 	Lost         Kind = "lost"          // Command never arrived
+	NotSent      Kind = "not sent"      // Command, because its context has ended
 	ReplyLost    Kind = "reply lost"    // of the previous command
 	Resent       Kind = "sent again"    // the previous command, by the client: its reply was lost
 	Delayed      Kind = "delayed"       // Command has not arrived yet, and the client has given it up

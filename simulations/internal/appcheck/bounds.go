@@ -24,8 +24,8 @@ const Unlimited = 1 << 30
 
 // Bounds limits an exploration. Start with DefaultBounds.
 type Bounds struct {
-	Expiries    int
-	Delays      int // how often processes are late by up to maxDelay while another one sleeps, without an expiry
+	Expiries    int // pauses until a TTL or a deadline ends
+	Delays      int // pauses until another process wakes up
 	MaxPause    time.Duration
 	Faults      int
 	Kinds       Kinds
@@ -37,13 +37,15 @@ type Bounds struct {
 // DefaultBounds returns the bounds of a test without options.
 func DefaultBounds() Bounds {
 	const kinds = faults.KindCrash | faults.KindLostRequest | faults.KindLostReply | faults.KindPause | faults.KindFailedCall
-	return Bounds{Expiries: 1, MaxPause: NoMaxPause, Kinds: kinds, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
+	return Bounds{Expiries: 1, Delays: 1, MaxPause: NoMaxPause, Kinds: kinds, Preemptions: Unlimited, TimeLimit: 5 * time.Minute, MaxSteps: 300_000}
 }
 
 func (b Bounds) check() error {
 	switch {
 	case b.Expiries < 0 || b.Faults < 0 || b.Preemptions < 0:
 		return i18n.Errorf(negativeBound)
+	case b.MaxPause < 0:
+		return i18n.Errorf("the option MaxPause must not be negative")
 	case b.TimeLimit <= 0 || b.MaxSteps <= 0:
 		return i18n.Errorf(missingLimit)
 	case b.Kinds == 0 || b.Kinds&^faults.AllKinds != 0:
@@ -67,6 +69,9 @@ func (b Bounds) String() string {
 			names = append(names, i18n.Lookup(kind.Name))
 		}
 		text += " (" + strings.Join(names, comma) + ")"
+	}
+	if b.Expiries > 0 && b.MaxPause != NoMaxPause {
+		text += comma + i18n.Sprintf("no pause longer than %s", b.MaxPause)
 	}
 	if b.Preemptions < Unlimited {
 		text += comma + i18n.Count(b.Preemptions, i18n.Mark("no preemption"), i18n.Mark("up to 1 preemption"), i18n.Mark("up to %d preemptions"))

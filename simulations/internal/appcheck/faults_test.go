@@ -62,7 +62,7 @@ func TestCrashSkipsDeferredUnlock(t *testing.T) {
 
 // No fault breaks a correct handler, and none leaves a goroutine of the lock behind.
 func TestCorrectHandlerSurvivesEveryFault(t *testing.T) {
-	e := &exploration{t: t, program: lastTicket(2, withToken(true)), bounds: within(0, DefaultBounds().Kinds)}
+	e := &exploration{known: facts{}, t: t, program: lastTicket(2, withToken(true)), bounds: within(0, DefaultBounds().Kinds)}
 	require.NoError(t, e.search())
 	require.Nil(t, e.simplest)
 	require.False(t, e.result.Stopped)

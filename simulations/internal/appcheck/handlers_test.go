@@ -139,7 +139,7 @@ var handlers = []struct {
 // within returns bounds with two preemptions, and one fault if there are kinds.
 func within(expiries int, kinds Kinds) Bounds {
 	b := DefaultBounds()
-	b.Expiries, b.Preemptions = expiries, 2
+	b.Expiries, b.Delays, b.Preemptions = expiries, expiries, 2
 	if kinds != 0 {
 		b.Faults, b.Kinds = 1, kinds
 	}

@@ -31,6 +31,9 @@ func (r *recorder) Executed(p *sim.Process, e trace.Event) { r.Record(p, e) }
 func (r *recorder) ExecutedLate(p *sim.Process, e trace.Event) { r.Record(p, e) }
 
 func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
+	if e.Kind == trace.NotSent {
+		r.x.lastUnsent = at
+	}
 	if r.x.phase.Load() != running {
 		return
 	}
@@ -38,10 +41,10 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 	if p != nil {
 		e.Actor = p.Name
 	}
-	if faults.EventOf(e.Kind).Result != "" { // Redis has not executed the command, so Register may not have seen it
+	if faults.EventOf(e.Kind).Result != "" || e.Kind == trace.NotSent { // Redis has not executed the command, so Register may not have seen it
 		r.labels.labelLost(p, e.Command)
 	}
-	if e.Callers != nil {
+	if e.Callers != nil && e.Kind != trace.NotSent { // a select may decide at random whether the code tries to send
 		r.lines = mix(r.lines, *e.Callers)
 		if r.x.detailed && e.Kind != trace.Sent && len(r.trace) < maxDetailed {
 			e.Source = r.x.processes[p.Index].callOfLibrary(stacktrace.Callers(e.Callers[:]))

@@ -29,7 +29,7 @@ func TestParseStepReadsWhatStepWrites(t *testing.T) {
 }
 
 func TestEachLetterHasOneMeaning(t *testing.T) {
-	letters := allFaultLetters + Tick + Wait + Failover + Arrival
+	letters := allFaultLetters + variantLetters + Tick + Deadline + Wait + Failover + Arrival
 	for _, f := range faults.InApplications {
 		require.Regexp(t, `^[a-z]$`, f.Letter)
 		require.Equal(t, 1, strings.Count(letters, f.Letter), f.Letter)

@@ -79,7 +79,7 @@ func Requests(buyers ...string) (requests []Request) {
 // Within returns bounds with two preemptions, and with one fault if there are kinds.
 func Within(expiries int, kinds appcheck.Kinds) appcheck.Bounds {
 	b := appcheck.DefaultBounds()
-	b.Expiries, b.Preemptions, b.TimeLimit = expiries, 2, time.Minute
+	b.Expiries, b.Delays, b.Preemptions, b.TimeLimit = expiries, 0, 2, time.Minute
 	if kinds != 0 {
 		b.Faults, b.Kinds = 1, kinds
 	}

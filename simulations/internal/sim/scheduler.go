@@ -34,6 +34,14 @@ type Step struct {
 	rank         []uint64 // see Config.Rank
 }
 
+// CallerContext returns the context with which the code has reached the step; nil if it is unknown.
+func (s *Step) CallerContext() context.Context {
+	if s.Context != nil {
+		return s.Context
+	}
+	return s.token.Context
+}
+
 // RunClock lets d pass. Steps that become due meanwhile run in order, and a key that expires is observed at
 // its own time.
 func (rt *Runtime) RunClock(d time.Duration) {
@@ -81,7 +89,11 @@ func (rt *Runtime) RunUntilBlocked() {
 	for range maxSteps {
 		rt.WaitUntilIdle()
 		s := rt.nextStep()
-		rt.recordSubscriptions(s != nil && s.inFlight)
+		inFlight := s != nil && s.inFlight
+		rt.recordSubscriptions(inFlight)
+		if !inFlight {
+			rt.recordUnsent()
+		}
 		if s == nil {
 			return
 		}

@@ -39,6 +39,9 @@ type Config struct {
 	// KeepHistory records what each process has sent and received, for Process.History.
 	KeepHistory bool
 
+	// RecordUnsent adds an event for each command that is not sent, because its context has ended.
+	RecordUnsent bool
+
 	// FreezeCrashed blocks each goroutine of a crashed process at its next yield point, until Close.
 	// Otherwise they exit, and the context of the process ends at the crash.
 	FreezeCrashed bool
@@ -67,6 +70,7 @@ type Runtime struct {
 
 	mu      sync.Mutex
 	pending []*Step       // goroutines at yield points, in order of arrival
+	unsent  []unsent      // not yet in the trace
 	running *RunToken     // of the goroutine that runs; nil: none
 	arrived chan struct{} // has a value if a goroutine has reached a yield point
 	closed  chan struct{}

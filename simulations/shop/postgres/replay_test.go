@@ -121,6 +121,7 @@ func (r *realRun) follow(i int) {
 		r.crash(r.actor(e))
 	case trace.FailedOver:
 		r.redis.pair.Failover()
+	case trace.Stopped, trace.NotSent: // the times of the next events cause these
 	case trace.ReplyLost: // executeCommand has dropped the reply
 	case trace.Subscribed, trace.Unsubscribed, trace.Published: // these are not steps, and happen by themselves
 	default:

@@ -1,0 +1,100 @@
+package appcheck
+
+import (
+	"context"
+	"net"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/stacktrace"
+)
+
+// A step can go in other ways without any fault. Package schedule lists these variants.
+
+// variantsOf returns the variants of a step with this name.
+func (x *execution) variantsOf(p *process, step *sim.Step, name string) (choices []search.Choice) {
+	// The client looks at the context just before it sends. The plain step is the case that it had done so in time.
+	if step.IsCommand && step.Context != nil && step.Context.Err() != nil {
+		choices = append(choices, choice(name+schedule.Unsent, 0))
+	}
+	if x.knows(fact{kind: subscribesAfter, process: p.Index, point: step.Point}) {
+		choices = append(choices, choice(name+schedule.BeforeSubscribe, 0))
+	}
+	if !p.Began() && x.expiries < x.bounds.Expiries && x.knows(fact{kind: beginsWithDeadline, process: p.Index}) {
+		choices = append(choices, choice(name+schedule.OnlyBegin, expiryCost))
+	}
+	return choices
+}
+
+// onlyBegun reports whether the last step has left a process before its first step, so that a pause can follow.
+func (x *execution) onlyBegun() bool {
+	return len(x.taken) > 0 && strings.HasSuffix(x.taken[len(x.taken)-1], schedule.OnlyBegin)
+}
+
+// noteFirstStep is called when a process has begun, and has one step, which it takes at once.
+func (x *execution) noteFirstStep(step *sim.Step) {
+	if _, has := x.deadlineOf(step); has && x.bounds.Expiries > 0 {
+		x.note(fact{kind: beginsWithDeadline, process: step.Process.Index})
+	}
+}
+
+// lastStep is what a process has done last.
+type lastStep struct {
+	point           string
+	beforeSubscribe bool // its next call of Subscribe is a step
+}
+
+// subscribeHook finds calls of Client.Subscribe, which pass no other hook. Each opens a connection, and no other
+// goroutine can wait for its PubSub yet.
+type subscribeHook struct{ p *process }
+
+func (h subscribeHook) DialHook(next redis.DialHook) redis.DialHook {
+	return func(ctx context.Context, network, addr string) (net.Conn, error) {
+		if h.p.x.phase.Load() == running && inSubscribe() {
+			h.p.beforeSubscribe()
+		}
+		return next(ctx, network, addr)
+	}
+}
+
+func (subscribeHook) ProcessHook(next redis.ProcessHook) redis.ProcessHook { return next }
+
+func (subscribeHook) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.ProcessPipelineHook {
+	return next
+}
+
+func inSubscribe() bool {
+	var callers [24]uintptr
+	return slices.ContainsFunc(stacktrace.Callers(callers[:runtime.Callers(3, callers[:])]), func(f stacktrace.Frame) bool {
+		return strings.Contains(f.Function, "go-redis/v9.(*Client).") && strings.HasSuffix(f.Function, "Subscribe")
+	})
+}
+
+func (p *process) beforeSubscribe() {
+	last := p.lastStep.Load()
+	if last == nil { // to stop here is the same as to begin later
+		return
+	}
+	p.x.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})
+	if last.beforeSubscribe {
+		token := p.NewRunToken()
+		defer token.Release()
+		token.YieldStep("subscribe", "")
+	}
+}
+
+// rareSteps counts the variants and the pauses until a deadline, which an example of a run should not need to explain.
+func (x *execution) rareSteps() (n int) {
+	for _, step := range x.taken {
+		if strings.ContainsAny(step, schedule.Unsent+schedule.BeforeSubscribe+schedule.OnlyBegin+schedule.Deadline) {
+			n++
+		}
+	}
+	return n
+}
