@@ -59,7 +59,9 @@ func TestPreemptionsRiseStepByStep(t *testing.T) {
 	} {
 		bounds := within(c.expiries, c.kinds)
 		var levels []int
-		_, err := ExploreObserved(t, c.program, bounds, func(soFar Result) { levels = append(levels, soFar.Preemptions+1) })
+		_, err := ExploreObserved(t, c.program, bounds, func(soFar Result) {
+			levels = append(levels[:soFar.Runs], soFar.Preemptions+1) // a search can start again
+		})
 		require.NoError(t, err)
 		require.True(t, slices.IsSorted(levels), name)
 		for bounds.Preemptions = range 2 {

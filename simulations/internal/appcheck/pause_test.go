@@ -184,7 +184,7 @@ func TestOnlyTouchedKeysCostRuns(t *testing.T) {
 			program(run)
 		}
 	}
-	program := lastTicket(2, withToken(true))
+	program := lastTicket(1, withStage3(sell))
 	require.Equal(t, explore(t, program, within(1, 0)).Runs, explore(t, withKeys(20, program), within(1, 0)).Runs)
 
 	for name, exists := range map[string]func(context.Context, *redis.Client) bool{

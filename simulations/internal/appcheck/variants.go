@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"github.com/redis/go-redis/v9"
 
@@ -23,7 +24,7 @@ func (x *execution) variantsOf(p *process, step *sim.Step, name string) (choices
 	if step.IsCommand && step.Context != nil && step.Context.Err() != nil {
 		choices = append(choices, choice(name+schedule.Unsent, 0))
 	}
-	if x.knows(fact{kind: subscribesAfter, process: p.Index, point: step.Point}) {
+	if x.knows(fact{kind: subscribesAfter, process: p.Index, point: pointOf(step)}) {
 		choices = append(choices, choice(name+schedule.BeforeSubscribe, 0))
 	}
 	if !p.Began() && x.expiries < x.bounds.Expiries && x.knows(fact{kind: beginsWithDeadline, process: p.Index}) {
@@ -44,10 +45,34 @@ func (x *execution) noteFirstStep(step *sim.Step) {
 	}
 }
 
+// pointOf tells steps apart without their values, which can differ in each run.
+func pointOf(step *sim.Step) string {
+	if strings.HasPrefix(step.Point, "eval") {
+		return step.FirstArg
+	}
+	return step.Point
+}
+
+const subscribePoint = "subscribe"
+
+// stopsInVain reports whether the nth step of a process shows that its BeforeSubscribe has made no difference: it has
+// not subscribed, or nothing has happened before it does.
+func (x *execution) stopsInVain(p *process, nth int) bool {
+	last := p.lastStep.Load()
+	if last == nil || !last.beforeSubscribe || p.Paused() {
+		return false
+	}
+	if !last.subscribed.Load() {
+		return true
+	}
+	return x.last == p && p.SchedulableSteps()[nth].Point == subscribePoint
+}
+
 // lastStep is what a process has done last.
 type lastStep struct {
 	point           string
 	beforeSubscribe bool // its next call of Subscribe is a step
+	subscribed      atomic.Bool
 }
 
 // subscribeHook finds calls of Client.Subscribe, which pass no other hook. Each opens a connection, and no other
@@ -83,9 +108,10 @@ func (p *process) beforeSubscribe() {
 	}
 	p.x.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})
 	if last.beforeSubscribe {
+		last.subscribed.Store(true)
 		token := p.NewRunToken()
 		defer token.Release()
-		token.YieldStep("subscribe", "")
+		token.YieldStep(subscribePoint, "")
 	}
 }
 
