@@ -70,6 +70,7 @@ func Faults(n int, kinds ...Fault) Option {
 
 // Preemptions limits how often in a run a step overtakes one whose turn it is. The test fails if the work limit
 // does not suffice for n. By default, Explore raises the limit as far as the work limit allows, and requires 2.
+// A run that has both kinds of pauses (see Expiries) counts two preemptions for that.
 func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions = n }} }
 
 // TimeLimit sets the simulated time after which a process that has not ended fails the test. The time of expiries does

@@ -17,7 +17,9 @@ func (x *execution) deferPreemptions(choices []search.Choice) {
 		for _, p := range x.processes {
 			if c.Step[:1] == p.Name {
 				_, nth, _ := schedule.ParseStep(c.Step)
-				choices[i].Deferred = x.preempts(p, nth)
+				if x.preempts(p, nth) {
+					choices[i].Deferred = 1
+				}
 			}
 		}
 	}

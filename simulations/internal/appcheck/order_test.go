@@ -47,6 +47,11 @@ func TestPreemptionsRiseStepByStep(t *testing.T) {
 			time.Sleep(time.Second)
 		}
 	}
+	leases := func(ctx context.Context, client *redis.Client) {
+		client.SetNX(ctx, "lock", 1, ttl)
+		time.Sleep(time.Millisecond)
+		client.Del(ctx, "lock")
+	}
 	for name, c := range map[string]struct {
 		program  Program
 		expiries int
@@ -55,13 +60,11 @@ func TestPreemptionsRiseStepByStep(t *testing.T) {
 		"steps":   {processes(takesSteps(3), takesSteps(3)), 0, 0},
 		"faults":  {processes(takesSteps(3), takesSteps(2)), 0, Crash},
 		"polling": {processes(polls, polls), 0, 0},
-		"expiry":  {lastTicket(2, withToken(true)), 1, 0},
+		"expiry":  {processes(leases, leases), 1, 0},
 	} {
 		bounds := within(c.expiries, c.kinds)
 		var levels []int
-		_, err := ExploreObserved(t, c.program, bounds, func(soFar Result) {
-			levels = append(levels[:soFar.Runs], soFar.Preemptions+1) // a search can start again
-		})
+		_, err := ExploreObserved(t, c.program, bounds, func(soFar Result) { levels = append(levels, soFar.Preemptions+1) })
 		require.NoError(t, err)
 		require.True(t, slices.IsSorted(levels), name)
 		for bounds.Preemptions = range 2 {

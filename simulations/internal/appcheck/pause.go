@@ -42,6 +42,9 @@ const (
 	// it lasts as long as the polling does.
 	singleWakeUps = 10
 	maxWakeUps    = 200
+
+	// Pauses of both kinds in one run multiply the runs about as much as this number of preemptions, and count as that.
+	bothKinds = 2
 )
 
 // pausing is what an execution knows about its pauses.
@@ -49,8 +52,28 @@ type pausing struct {
 	delays    int  // pauses that have begun with "w"
 	long      bool // the last pause has begun with "t" or "d"
 	wakeUpsIn int  // steps "w" since the last pause has begun
+	polled    bool // the last step of a process was a poll
 	deadlines []deadline
 	setupKeys map[time.Duration][]string // expiringKeys before the first step
+}
+
+// preemptionsOf returns what a new pause adds to the preemptions of a run, which has had so many pauses of the same
+// and of the other kind.
+func preemptionsOf(same, other int) int {
+	if same == 0 && other > 0 {
+		return bothKinds
+	}
+	return 0
+}
+
+// pauseChoice returns the step that begins a pause, unless the run has too many preemptions for it.
+func (x *execution) pauseChoice(step string, preemptions int) []search.Choice {
+	if x.preemptions+preemptions > x.bounds.Preemptions {
+		return nil
+	}
+	c := choice(step, expiryCost)
+	c.Deferred = int32(preemptions)
+	return []search.Choice{c}
 }
 
 // expiryChoices returns the pauses until a TTL or a deadline ends.
@@ -62,15 +85,16 @@ func (x *execution) expiryChoices() (choices []search.Choice) {
 	if x.replays() {
 		limit = NoMaxPause
 	}
+	preemptions := preemptionsOf(x.expiries, x.delays)
 	all, thatMatter := x.expiryTimes()
 	for nth, end := range all {
 		if end <= limit && slices.Contains(thatMatter, end) {
-			choices = append(choices, choice(schedule.Step(schedule.Tick, nth), expiryCost))
+			choices = append(choices, x.pauseChoice(schedule.Step(schedule.Tick, nth), preemptions)...)
 		}
 	}
 	for nth, end := range x.deadlineTimes() {
 		if end <= limit && (x.replays() || !slices.Contains(thatMatter, end)) {
-			choices = append(choices, choice(schedule.Step(schedule.Deadline, nth), expiryCost))
+			choices = append(choices, x.pauseChoice(schedule.Step(schedule.Deadline, nth), preemptions)...)
 		}
 	}
 	return choices
@@ -88,7 +112,7 @@ func (x *execution) waitChoices() []search.Choice {
 			return []search.Choice{choice(schedule.Wait, 0)}
 		}
 	case x.delays < x.bounds.Delays:
-		return []search.Choice{choice(schedule.Wait, expiryCost)}
+		return x.pauseChoice(schedule.Wait, preemptionsOf(x.delays, x.expiries))
 	}
 	return nil
 }
@@ -98,7 +122,7 @@ func (x *execution) stepWhilePolling() string {
 	if x.wakeUpsIn <= singleWakeUps || x.wakeUpsIn >= maxWakeUps {
 		return ""
 	}
-	if x.inPause() && slices.ContainsFunc(x.processes, (*process).sleeps) {
+	if x.polled && x.inPause() && slices.ContainsFunc(x.processes, (*process).sleeps) {
 		return schedule.Wait
 	}
 	next := slices.IndexFunc(x.processes, (*process).isOnTime)
@@ -128,6 +152,7 @@ func (x *execution) pauseLimit(d time.Duration) time.Duration {
 
 // pauseUntil holds back all steps until a TTL or a deadline has ended.
 func (x *execution) pauseUntil(end time.Duration, until PauseEnd) {
+	x.preemptions += preemptionsOf(x.expiries, x.delays)
 	x.expiries++
 	x.long, x.wakeUpsIn = true, 0
 	limit := x.pauseLimit(x.bounds.MaxPause)
@@ -150,6 +175,7 @@ func (x *execution) pauseUntil(end time.Duration, until PauseEnd) {
 func (x *execution) pauseUntilWakeUp() {
 	x.prolonged++
 	if !x.inPause() {
+		x.preemptions += preemptionsOf(x.delays, x.expiries)
 		x.delays++
 		x.long, x.wakeUpsIn = false, 0
 	}

@@ -131,6 +131,6 @@ func TestRetryTogetherWithItsDeadline(t *testing.T) {
 		Step(ctx, "give up")
 	}
 	for range 5 {
-		require.False(t, explore(t, processes(wait, wait), DefaultBounds()).Random)
+		require.False(t, explore(t, processes(wait, wait), within(1, 0)).Random)
 	}
 }

@@ -27,7 +27,7 @@ func (x *execution) variantsOf(p *process, step *sim.Step, name string) (choices
 	if x.knows(fact{kind: subscribesAfter, process: p.Index, point: pointOf(step)}) {
 		choices = append(choices, choice(name+schedule.BeforeSubscribe, 0))
 	}
-	if !p.Began() && x.expiries < x.bounds.Expiries && x.knows(fact{kind: beginsWithDeadline, process: p.Index}) {
+	if !p.Began() && x.expiries < x.bounds.Expiries && preemptionsOf(x.expiries, x.delays) == 0 && x.knows(fact{kind: beginsWithDeadline, process: p.Index}) {
 		choices = append(choices, choice(name+schedule.OnlyBegin, expiryCost))
 	}
 	return choices

@@ -21,9 +21,9 @@ type Choice struct {
 	Multiplicity int    // how many symmetric steps it stands for, at least 1
 	Faults       int    // what it adds to the first part of a path's cost
 
-	// Deferred postpones the paths with this step: every path with n deferred steps is executed before any with n+1.
+	// Deferred postpones the paths with this step by so many levels: every path at level n is executed before any at n+1.
 	// That changes the order of the runs, and not which violation is the cheapest. States must have no keys then.
-	Deferred bool
+	Deferred int32
 }
 
 // Transition is the result of a step. S is what the caller keeps of a state, to check a replay.
@@ -191,7 +191,7 @@ func (g *Graph[S]) add(from *Node[S], step string, t Transition[S]) *Node[S] {
 func (g *Graph[S]) intern(choices []Choice) []Choice {
 	var key []byte
 	for _, c := range choices {
-		key = append(append(key, c.Step...), byte(c.Multiplicity), byte(c.Faults), byte(c.levels()))
+		key = append(append(key, c.Step...), byte(c.Multiplicity), byte(c.Faults), byte(c.Deferred))
 	}
 	if g.choices[string(key)] == nil {
 		g.choices[string(key)] = choices

@@ -16,14 +16,6 @@ type path struct {
 	cost        cost
 }
 
-// levels returns what the step adds to the level of a path.
-func (c Choice) levels() int32 {
-	if c.Deferred {
-		return 1
-	}
-	return 0
-}
-
 // cost compares paths: fewer faults are cheaper, then fewer context switches, then fewer steps. With
 // fewestSteps, the number of steps comes first.
 type cost uint64
@@ -37,7 +29,7 @@ const (
 // extend returns the path with another step. choices are those at the end of p.
 func (p *path) extend(chosen Choice, choices []Choice) path {
 	step := chosen.Step
-	next := path{parent: p, step: step, lastProcess: step[0], fewestSteps: p.fewestSteps, level: p.level + chosen.levels(), cost: p.cost}
+	next := path{parent: p, step: step, lastProcess: step[0], fewestSteps: p.fewestSteps, level: p.level + chosen.Deferred, cost: p.cost}
 	faultWeight, switchWeight, stepWeight := firstWeight, secondWeight, thirdWeight
 	if p.fewestSteps {
 		stepWeight, faultWeight, switchWeight = firstWeight, secondWeight, thirdWeight
