@@ -17,7 +17,7 @@ import (
 const (
 	passes        = "all %s runs pass: %d processes, %s"
 	passesInPart  = "%s runs pass, among them all with %d processes, %s"
-	morePreempted = "not every run with more preemptions was tried, because the work limit of %s steps was reached; locktest.MaxSteps raises it"
+	morePreempted = "not every run with more preemptions was tried, because the work limit was reached after %s steps; locktest.MaxSteps raises it"
 	faultsLeft    = "faults that were not tried (see locktest.Faults): %s"
 	cutOff        = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
 	noneCutOff    = "no goroutine was cut off"
@@ -37,7 +37,7 @@ func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
 	}
 	bounds.Preemptions = result.Preemptions
 	return i18n.Sprintf(passesInPart, runs, result.Processes, bounds) + "\n" +
-		wrap(i18n.Sprintf(morePreempted, drawing.Thousands(bounds.MaxSteps)))
+		wrap(i18n.Sprintf(morePreempted, drawing.Thousands(result.Steps)))
 }
 
 // describeOmissions says what a pass does not cover.

@@ -12,7 +12,7 @@ import (
 )
 
 func boundsOf(options ...Option) appcheck.Bounds {
-	s := settings{Bounds: appcheck.DefaultBounds()}
+	s := defaultSettings()
 	for _, option := range options {
 		option.apply(&s)
 	}
@@ -34,7 +34,7 @@ func TestWordsOfResults(t *testing.T) {
 	fmt.Fprintln(&out, describeNeeds(several, boundsOf(Faults(2))))
 
 	stoppedAfter := func(preemptions int) appcheck.Result {
-		return appcheck.Result{Runs: 20_000, Processes: 3, Stopped: true, Preemptions: preemptions}
+		return appcheck.Result{Runs: 20_000, Steps: 300_012, Processes: 3, Stopped: true, Preemptions: preemptions}
 	}
 	for _, text := range []string{
 		describePass(stoppedAfter(3), boundsOf()),

@@ -26,7 +26,8 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
 	call := newCall(t)
-	s := settings{Bounds: appcheck.DefaultBounds(), schedule: call.requestedSchedule()}
+	s := defaultSettings()
+	s.schedule = call.requestedSchedule()
 	for _, option := range options {
 		if option.apply != nil {
 			option.apply(&s)

@@ -15,6 +15,13 @@ type settings struct {
 	schedule string
 }
 
+// defaultSettings gives the required runs more work than the optional ones, which would only make a passing test slow.
+func defaultSettings() settings {
+	s := settings{Bounds: appcheck.DefaultBounds()}
+	s.MaxSteps, s.EnoughSteps = 1_500_000, 300_000
+	return s
+}
+
 // Expiries sets how often in a run processes are paused: n times until a TTL or the deadline of a context ends, and n
 // times until another process wakes up. The default is 1. With 0, time passes only while every process sleeps or
 // waits, so a short sleep can hide a bug; prefer MaxPause.
@@ -78,8 +85,8 @@ func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions
 func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.TimeLimit = d }} }
 
 // MaxSteps limits the work: the steps of all runs together. Explore says when the test passes although they
-// are not enough. The default is 300,000.
-func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps = n }} }
+// are not enough. The default is 1,500,000 for the runs that it requires, and 300,000 once it has tried these.
+func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps, s.EnoughSteps = n, 0 }} }
 
 // Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE.
 func Replay(schedule string) Option { return Option{func(s *settings) { s.schedule = schedule }} }

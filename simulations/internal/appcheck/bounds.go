@@ -32,6 +32,7 @@ type Bounds struct {
 	Preemptions int
 	TimeLimit   time.Duration // simulated time of one run, without its expiries
 	MaxSteps    int           // of all runs together
+	EnoughSteps int           // replaces MaxSteps once every required run was tried; 0: it does not
 }
 
 // DefaultBounds returns the bounds of a test without options.

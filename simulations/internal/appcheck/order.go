@@ -27,5 +27,16 @@ func (x *execution) deferPreemptions(choices []search.Choice) {
 
 // Covers reports whether an exploration has tried all the runs that its bounds require.
 func (r Result) Covers(bounds Bounds) bool {
-	return !r.Stopped || bounds.Preemptions == Unlimited && r.Preemptions >= requiredPreemptions
+	return !r.Stopped || bounds.satisfiedBy(r.Preemptions)
+}
+
+// satisfiedBy reports whether the runs with more preemptions are optional.
+func (b Bounds) satisfiedBy(preemptions int) bool {
+	return b.Preemptions == Unlimited && preemptions >= requiredPreemptions
+}
+
+// hasDoneEnough reports whether only optional runs are left, and no work for them.
+func (e *exploration) hasDoneEnough() bool {
+	enough := e.bounds.EnoughSteps
+	return e.simplest == nil && enough > 0 && e.steps >= enough && e.bounds.satisfiedBy(e.result.Preemptions)
 }

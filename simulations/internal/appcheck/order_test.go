@@ -119,3 +119,15 @@ func TestWorkLimitAfterTwoPreemptions(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyRequiredRunsExceedEnoughSteps(t *testing.T) {
+	program := processes(takesSteps(4), takesSteps(4))
+	for asked, tried := range map[int]int{Unlimited: 2, 1: 1, 3: 3} {
+		bounds := DefaultBounds()
+		bounds.Expiries, bounds.EnoughSteps, bounds.Preemptions = 0, 1, asked
+		result, err := Explore(t, program, bounds)
+		require.NoError(t, err)
+		require.True(t, result.Covers(bounds), asked)
+		require.Len(t, orders([]int{4, 4}, -1, tried), result.Runs, asked)
+	}
+}
