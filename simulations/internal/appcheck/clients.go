@@ -1,6 +1,7 @@
 package appcheck
 
 import (
+	"cmp"
 	"context"
 	"runtime"
 	"slices"
@@ -16,9 +17,10 @@ import (
 func (x *execution) checkOwner(ctx context.Context, owner *sim.Process) {
 	sender, known := ctx.Value(processKey{}).(*process)
 	switch {
-	case known:
+	case known && sender.Process == owner:
+		return
 	case x.phase.Load() == running && len(x.processes) > 1:
-		sender = x.processOrParent()
+		sender = cmp.Or(x.processOrParent(), sender) // a context can pass from one process to another
 	case x.phase.Load() == closing:
 		if current, found := executions.Load(stacktrace.CurrentBubble()); found && current != x {
 			current.(*execution).refuse(i18n.Errorf(sharedClient, currentLine()))

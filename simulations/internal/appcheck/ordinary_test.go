@@ -1,0 +1,249 @@
+package appcheck
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"math/rand"
+	randv2 "math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/faults"
+)
+
+// requireRefusal requires the message with this format, and that it names a line of a test if it names any.
+func requireRefusal(t *testing.T, format string, program Program, bounds Bounds) {
+	t.Helper()
+	_, err := Explore(t, program, bounds)
+	before, after, hasLine := strings.Cut(format, "%s")
+	require.ErrorContains(t, err, before)
+	require.ErrorContains(t, err, after)
+	require.Equal(t, hasLine, strings.Contains(err.Error(), "_test.go:"), err)
+}
+
+func withJitter(jitter func(n int) int) Program {
+	return lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
+		for !client.SetNX(ctx, "lock", jitter(1e9), ttl).Val() {
+			time.Sleep(time.Second + time.Duration(jitter(1000))*time.Millisecond)
+		}
+		sell(ctx, client, db)
+		client.Del(ctx, "lock")
+	})
+}
+
+func TestJitterInParallelTests(t *testing.T) {
+	for expiries := range 4 {
+		t.Run("", func(t *testing.T) {
+			t.Parallel()
+			result := explore(t, withJitter(rand.Intn), within(expiries%2, 0))
+			require.Equal(t, expiries%2 == 1, result.Failure != "")
+			require.True(t, result.Seeded)
+			require.False(t, explore(t, lastTicket(2, withStage3(sell)), within(0, 0)).Seeded)
+		})
+	}
+}
+
+func TestSeedEndsWithTheExploration(t *testing.T) {
+	settings := os.Getenv("GODEBUG")
+	drawAfterwards := func() int64 {
+		explore(t, withJitter(rand.Intn), within(0, 0))
+		return rand.Int63()
+	}
+	require.NotEqual(t, drawAfterwards(), drawAfterwards())
+	require.Equal(t, settings, os.Getenv("GODEBUG"))
+}
+
+func TestJitterWithoutASeed(t *testing.T) {
+	requireRefusal(t, randomDelay, withJitter(randv2.IntN), within(0, 0))
+}
+
+// Each goroutine has its own second command, but the first ones look the same.
+func TestGoroutinesThatBeginAlike(t *testing.T) {
+	for name, start := range map[string]func(*sync.WaitGroup, func()){
+		"siblings": (*sync.WaitGroup).Go,
+		"cousins":  func(all *sync.WaitGroup, f func()) { all.Go(func() { all.Go(f) }) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			seen := map[string]bool{}
+			bounds := within(0, 0)
+			bounds.Preemptions = Unlimited
+			result := explore(t, func(run *Run) {
+				order := ""
+				run.Process(func(ctx context.Context, client *redis.Client) {
+					var all sync.WaitGroup
+					for i, command := range []string{"incr", "decr", "del"} {
+						start(&all, func() {
+							client.Get(ctx, "user")
+							order += fmt.Sprint(i)
+							client.Do(ctx, command, "n")
+							order += fmt.Sprint(i)
+						})
+					}
+					all.Wait()
+				})
+				run.Wait()
+				seen[order] = true
+			}, bounds)
+			require.Empty(t, result.Failure)
+			require.ElementsMatch(t, orders([]int{2, 2, 2}, -1, Unlimited), slices.Collect(maps.Keys(seen)))
+		})
+	}
+}
+
+// A counter stands for a race between goroutines whose second outcome almost never happens.
+func TestRareRunIsNotReliedOn(t *testing.T) {
+	program := func(rareRun int) Program {
+		runs := 0
+		return func(run *Run) {
+			runs++
+			sleeper := func(ctx context.Context, _ *redis.Client) {
+				Step(ctx, "begin")
+				time.Sleep(time.Duration(1 + rand.Intn(1)))
+				if runs == rareRun {
+					Step(ctx, "rare")
+				}
+				Step(ctx, "usual")
+			}
+			processes(sleeper, sleeper)(run)
+		}
+	}
+	const firstRun = 2 // it is executed again with the seed
+	requireRefusal(t, notRepeatable, program(firstRun), within(0, 0))
+	for later := range 4 {
+		require.Empty(t, explore(t, program(firstRun+2+later), within(0, 0)).Failure)
+	}
+}
+
+func TestOldestBlockedWorkerIsServed(t *testing.T) {
+	for name, pop := range map[string]func(context.Context, *redis.Client) redis.Cmder{
+		"BLPOP": func(ctx context.Context, c *redis.Client) redis.Cmder {
+			return c.BLPop(ctx, time.Minute, "none", "list")
+		},
+		"BLMOVE": func(ctx context.Context, c *redis.Client) redis.Cmder {
+			return c.BLMove(ctx, "list", "taken", "LEFT", "LEFT", time.Minute)
+		},
+		"XREADGROUP": func(ctx context.Context, c *redis.Client) redis.Cmder {
+			return c.XReadGroup(ctx, &redis.XReadGroupArgs{Group: "g", Consumer: "c", Streams: []string{"stream", ">"}, Block: time.Minute})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			winners := map[int]bool{}
+			result := explore(t, func(run *Run) {
+				run.Redis().XGroupCreateMkStream(context.Background(), "stream", "g", "$")
+				var served []int
+				for worker := range 3 {
+					run.Process(func(ctx context.Context, client *redis.Client) {
+						time.Sleep(time.Duration(min(2-worker, 1)) * time.Second)
+						if err := pop(ctx, client).Err(); err == nil {
+							served = append(served, worker)
+						} else if err != redis.Nil {
+							run.Fail(err.Error())
+						}
+					})
+				}
+				run.Process(func(ctx context.Context, client *redis.Client) {
+					for range 2 {
+						time.Sleep(2 * time.Second)
+						client.Eval(ctx, `redis.call("RPUSH", "list", 1) redis.call("XADD", "stream", "*", "job", 1)`, nil)
+					}
+				})
+				run.Wait()
+				if len(served) != 2 || served[0] != 2 {
+					run.Fail(fmt.Sprint("served: ", served))
+					return
+				}
+				winners[served[1]] = true
+			}, within(0, 0))
+			require.Empty(t, result.Failure)
+			require.False(t, result.Random)
+			require.Len(t, winners, 2)
+		})
+	}
+}
+
+func TestOrderOfAMap(t *testing.T) {
+	keys := map[string]bool{"a": true, "b": true}
+	lockAll := func(order func() []string) function {
+		return func(ctx context.Context, client *redis.Client) {
+			for _, key := range order() {
+				if !client.SetNX(ctx, key, 1, 0).Val() {
+					return
+				}
+			}
+		}
+	}
+	anyOrder := lockAll(func() []string { return slices.Collect(maps.Keys(keys)) })
+	requireRefusal(t, mapOrder, processes(anyOrder, anyOrder), within(0, 0))
+
+	harmless := explore(t, processes(anyOrder), within(0, 0))
+	require.Empty(t, harmless.Failure)
+	require.Contains(t, harmless.MapOrder, "ordinary_test.go:")
+
+	sorted := lockAll(func() []string { return slices.Sorted(maps.Keys(keys)) })
+	require.Empty(t, explore(t, processes(sorted, sorted), within(0, 0)).MapOrder)
+}
+
+func TestClientOfAnotherProcess(t *testing.T) {
+	for name, send := range map[string]function{
+		"with the context":    func(ctx context.Context, c *redis.Client) { c.Incr(ctx, "n") },
+		"without the context": func(_ context.Context, c *redis.Client) { c.Incr(context.Background(), "n") },
+		"in a goroutine": func(_ context.Context, c *redis.Client) {
+			var one sync.WaitGroup
+			one.Go(func() { c.Incr(context.Background(), "n") })
+			one.Wait()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var shared *redis.Client
+			assigns := func(ctx context.Context, client *redis.Client) {
+				shared = client
+				for range 3 {
+					send(ctx, shared)
+				}
+			}
+			requireRefusal(t, sharedClient, processes(assigns, assigns), within(0, 0))
+
+			var first *redis.Client
+			requireRefusal(t, sharedClient, processes(func(ctx context.Context, client *redis.Client) {
+				if first == nil {
+					first = client
+				}
+				send(ctx, first)
+			}), within(0, 0))
+
+			require.Empty(t, explore(t, processes(send, send), within(0, faults.KindCrash)).Failure)
+		})
+	}
+}
+
+func TestMutexAroundACommand(t *testing.T) {
+	twoGoroutines := func(newMutex func() sync.Locker) Program {
+		return processes(func(ctx context.Context, client *redis.Client) {
+			var both sync.WaitGroup
+			mu := newMutex()
+			for range 2 {
+				both.Go(func() {
+					mu.Lock()
+					defer mu.Unlock()
+					client.Incr(ctx, "n")
+				})
+			}
+			both.Wait()
+		})
+	}
+	requireRefusal(t, contendedMutex, twoGoroutines(func() sync.Locker { return new(sync.Mutex) }), within(0, 0))
+	require.Empty(t, explore(t, twoGoroutines(func() sync.Locker { return make(channelMutex, 1) }), within(1, faults.AllKinds)).Failure)
+}
+
+type channelMutex chan struct{}
+
+func (m channelMutex) Lock()   { m <- struct{}{} }
+func (m channelMutex) Unlock() { <-m }
