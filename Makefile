@@ -336,8 +336,8 @@ room:
 
 # The parts of make check. .ci/run runs several of them at the same time.
 .PHONY: check-lab check-api update-api check-systems check-code check-docs check-race check-tests check-peers check-peers-code check-peers-tests
-.PHONY: check-postgres check-postgres-code check-postgres-tests
-check: check-api check-lab check-peers check-postgres check-systems
+.PHONY: check-postgres check-postgres-code check-postgres-tests check-new-client
+check: check-api check-lab check-peers check-postgres check-systems check-new-client
 check-lab: check-code check-docs check-race check-tests
 check-peers: check-peers-code check-peers-tests
 check-postgres: check-postgres-code check-postgres-tests
@@ -364,6 +364,14 @@ check-systems:
 		export GOOS=$$system CGO_ENABLED=0; \
 		go vet $$(go list -e ./... | grep -v /exercise) && go -C simulations/peers vet ./... && go -C $(POSTGRES) vet ./... || exit 1; \
 	done
+
+# Users of locktest may have a newer go-redis than go.mod. A copy of go.mod selects it.
+NEW_CLIENT := github.com/redis/go-redis/v9@v9.24.1
+NEW_MOD := .build/new-client.mod
+check-new-client:
+	@echo 'the shop and locktest with $(NEW_CLIENT)'
+	@mkdir -p .build && cp go.mod $(NEW_MOD) && cp go.sum $(NEW_MOD:.mod=.sum) && go get -modfile=$(NEW_MOD) $(NEW_CLIENT)
+	@go test -modfile=$(NEW_MOD) -vet=off -skip TestInVendorFolder ./simulations/internal/shopcheck ./simulations/locktest
 
 check-docs: lab
 	$(LAB) exercises-check

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 )
 
@@ -83,6 +84,7 @@ func newModule(t *testing.T, folder string) func(program string, args ...string)
 	}
 	run("go", "mod", "init", "example.com/shop")
 	run("go", "mod", "edit", "-require=redislocklab@v0.0.0", "-replace=redislocklab="+root)
+	run("go", "mod", "edit", "-require=github.com/redis/go-redis/v9@v"+redis.Version()) // make check-new-client has another
 	run("go", "mod", "tidy")
 	return run
 }
