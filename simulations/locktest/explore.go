@@ -51,6 +51,12 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 		if result.Ambiguous {
 			t.Log(i18n.Text(equalSteps))
 		}
+		if result.Seeded {
+			t.Log(drawing.Fill(logColumns, i18n.Text(fixedSeed)))
+		}
+		if result.MapOrder != "" {
+			t.Log(drawing.Fill(logColumns, i18n.Sprintf(mapOrder, result.MapOrder)))
+		}
 		if result.Random {
 			t.Log(i18n.Text(randomSelect))
 		}
@@ -68,6 +74,8 @@ const (
 	cannotExplore  = "cannot explore this test: %s"
 	replayPasses   = "only the run %s was tried, and it passes:"
 	randomSelect   = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
+	fixedSeed      = "math/rand had the same seed in every run, so one sequence of its numbers was tried. The whole test binary shares that seed during a run, and other explorations wait."
+	mapOrder       = "The steps at %s come in another order in each run, as in a loop over a map, so some orders may be missing. Loop over slices.Sorted(maps.Keys(m))."
 	equalSteps     = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
 	noExpiry       = "no expiry was tried, because no TTL could end during a pause"
 	failsSometimes = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
@@ -83,7 +91,9 @@ var ownFrames = regexp.MustCompile(`(?m)^[ \t]+.*(/simulations/(internal/\w+/[a-
 func describeFailure(result appcheck.Result, call call) string {
 	message := strings.Trim(ownFrames.ReplaceAllString(result.Failure, ""), "\n")
 	text := message + "\n\n" + drawing.Rows(result.Trace, logColumns) + "\n"
-	if strings.HasSuffix(result.Schedule, schedule.RetrySuffix) {
+	if result.MapOrder != "" {
+		text += drawing.Fill(logColumns, i18n.Sprintf(mapOrder, result.MapOrder))
+	} else if strings.HasSuffix(result.Schedule, schedule.RetrySuffix) {
 		text += drawing.Fill(logColumns, i18n.Text(failsSometimes))
 	}
 	return text + i18n.Text(repeatRun) + "\n" + call.replayCommand(result.Schedule)

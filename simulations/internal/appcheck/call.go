@@ -47,6 +47,12 @@ func Call(ctx context.Context, description string, effect func() error, abort fu
 	}
 	c := &call{process: p, description: description, callers: new([32]uintptr), effect: effect, abort: abort}
 	runtime.Callers(2, c.callers[:])
+	return p.takeStep(ctx, c.callers, func() error { return c.make(ctx) })
+}
+
+// make waits for the turn of the call, and returns what its caller sees.
+func (c *call) make(ctx context.Context) error {
+	p := c.process
 	token := p.NewRunToken()
 	defer token.Release()
 
@@ -54,11 +60,11 @@ func Call(ctx context.Context, description string, effect func() error, abort fu
 	switch {
 	case ctx.Err() != nil:
 		c.record(trace.Stepped, i18n.Text(callNotMade))
-		abort()
+		c.abort()
 		return ctx.Err()
 	case fault == faults.CallWithoutEffect:
 		c.record(trace.Lost, "")
-		abort()
+		c.abort()
 		return errCallFailed
 	case fault == faults.CallWithLateEffect:
 		c.record(trace.Delayed, "")

@@ -11,6 +11,7 @@ const (
 	mapOrder        = "the steps at %s come in another order in each run, as in a loop over a map, and that changes the run; loop over slices.Sorted(maps.Keys(m))"
 	randomDelay     = "the code has random delays or TTLs that cannot be seeded, as from math/rand/v2 or crypto/rand; use the functions of math/rand, or a fixed value in the test"
 	disturbedSeed   = "the code has random delays although math/rand has a fixed seed; a parallel test or a second goroutine draws from it at the same time, or the delays come from math/rand/v2; remove t.Parallel, or use a fixed delay in the test"
+	blockedRollback = "the context of a transaction has ended, but its statement at %s goes on, and database/sql waits for it with a mutex; pass that context to every statement and to Step or Call, and end each sleep of the fake driver with it"
 	contendedMutex  = "a goroutine waits for a sync.Mutex at %s, which is held during a command, a step or a sleep, and that stops the simulated clock; give each process its own mutex, and if goroutines must share one, replace it by a channel with a buffer of one that is made in the run"
 	realNetwork     = "the code uses a real network connection at %s; use the client of run.Process for Redis, and a fake for other services"
 	notSimulated    = "the code waits at %s for something that is not simulated, such as a channel from outside of the run"

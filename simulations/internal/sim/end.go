@@ -91,8 +91,8 @@ func (rt *Runtime) GoroutineEnded() bool { return rt.goroutineEnded.Load() }
 // Close ends the processes and the servers. Goroutines that sleep get some time to notice it.
 func (rt *Runtime) Close() {
 	rt.endProcesses()
-	if rt.FreezeCrashed { // a goroutine at a yield point may hold a mutex that another one needs when the context ends
-		rt.RunUntilBlocked()
+	if rt.FreezeCrashed { // a goroutine that yields or sleeps may hold a mutex that another one needs when the context ends
+		rt.RunClock(rt.Clock.Rest())
 	}
 	for _, p := range rt.Processes {
 		p.cancel()

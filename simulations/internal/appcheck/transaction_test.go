@@ -1,0 +1,106 @@
+package appcheck
+
+import (
+	"context"
+	"database/sql"
+	sqldriver "database/sql/driver"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/faults"
+)
+
+// fakeSQL is a driver, its connection and its transaction.
+type fakeSQL struct {
+	sqldriver.Conn
+	exec func(ctx context.Context, query string) error
+}
+
+func (f fakeSQL) Connect(context.Context) (sqldriver.Conn, error) { return f, nil }
+func (f fakeSQL) Driver() sqldriver.Driver                        { return nil }
+func (f fakeSQL) Begin() (sqldriver.Tx, error)                    { return f, nil }
+func (f fakeSQL) Commit() error                                   { return nil }
+func (f fakeSQL) Rollback() error                                 { return nil }
+func (f fakeSQL) Close() error                                    { return nil }
+
+func (f fakeSQL) ExecContext(ctx context.Context, query string, _ []sqldriver.NamedValue) (sqldriver.Result, error) {
+	return sqldriver.ResultNoRows, f.exec(ctx, query)
+}
+
+// transactions runs one transaction in each of two processes, and calls between after its first statement.
+func transactions(fake fakeSQL, timeout time.Duration, between func(run *Run, inside int)) Program {
+	return func(run *Run) {
+		db, inside := sql.OpenDB(fake), 0
+		defer db.Close()
+		transact := func(ctx context.Context, client *redis.Client) {
+			if timeout > 0 {
+				var cancel context.CancelFunc
+				ctx, cancel = context.WithTimeout(ctx, timeout)
+				defer cancel()
+			}
+			client.Set(ctx, "key", "", ttl)
+			tx, err := db.BeginTx(ctx, nil)
+			if err != nil {
+				return
+			}
+			defer tx.Rollback()
+			if _, err := tx.ExecContext(ctx, "SELECT"); err != nil {
+				return
+			}
+			inside++
+			between(run, inside)
+			_, _ = tx.ExecContext(ctx, "UPDATE")
+			inside--
+			_ = tx.Commit()
+		}
+		processes(transact, transact)(run)
+	}
+}
+
+func TestTransactionsOfDatabaseSQL(t *testing.T) {
+	for name, exec := range map[string]func(context.Context, string) error{
+		"Step": func(ctx context.Context, query string) error {
+			Step(ctx, query)
+			return ctx.Err()
+		},
+		"a slow Step": func(ctx context.Context, query string) error {
+			select {
+			case <-time.After(time.Second):
+				Step(ctx, query)
+			case <-ctx.Done():
+			}
+			return ctx.Err()
+		},
+		"Call": func(ctx context.Context, query string) error {
+			return Call(ctx, query, func() error { return nil }, nil)
+		},
+	} {
+		for _, timeout := range []time.Duration{0, ttl / 2} {
+			t.Run(name+"/"+timeout.String(), func(t *testing.T) {
+				bounds := within(1, faults.KindCrash)
+				bounds.Preemptions = 0
+				require.Empty(t, explore(t, transactions(fakeSQL{exec: exec}, timeout, func(*Run, int) {}), bounds).Failure)
+
+				alone := func(run *Run, inside int) {
+					if inside > 1 {
+						run.Fail("two inside")
+					}
+				}
+				require.Equal(t, "two inside\n", explore(t, transactions(fakeSQL{exec: exec}, timeout, alone), within(0, 0)).Failure)
+			})
+		}
+	}
+}
+
+func TestDriverThatIgnoresItsContext(t *testing.T) {
+	sleeps := fakeSQL{exec: func(context.Context, string) error {
+		time.Sleep(time.Second)
+		return nil
+	}}
+	fails := func(run *Run, _ int) { run.Fail("early") }
+	require.Contains(t, explore(t, transactions(sleeps, 0, fails), within(0, 0)).Failure, "early")
+	requireRefusal(t, blockedRollback, transactions(sleeps, time.Millisecond, fails), within(0, 0))
+}
