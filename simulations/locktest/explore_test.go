@@ -25,6 +25,8 @@ func TestExploreInAnotherModule(t *testing.T) {
 		"--- FAIL: TestWorkLimit", "raise locktest.MaxSteps",
 		"cannot explore this test: the options Expiries, Faults and Preemptions must not be negative",
 		"pass run instead of t",
+		"--- PASS: TestRecommended/use-plain", "--- FAIL: TestRecommended/lease-plain", "--- FAIL: TestRecommended/faults-plain",
+		"--- PASS: TestRecommended/use-guarded", "--- PASS: TestRecommended/lease-guarded", "--- PASS: TestRecommended/faults-guarded",
 	} {
 		require.Contains(t, output, text)
 	}

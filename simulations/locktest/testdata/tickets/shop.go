@@ -12,17 +12,18 @@ import (
 // Database is what Buy needs of a database.
 type Database interface {
 	Stock(ctx context.Context) int
-	Sell(ctx context.Context, buyer string)
+	Sell(ctx context.Context, buyer string) error
 }
 
 // Buy sells a ticket if one is left.
-func Buy(ctx context.Context, client *redis.Client, db Database, buyer string) {
+func Buy(ctx context.Context, client *redis.Client, db Database, buyer string) error {
 	lock := lua.New(client, "stock")
-	if taken, _ := lock.TryLock(ctx, 10*time.Second); !taken {
-		return
+	if taken, err := lock.TryLock(ctx, 10*time.Second); !taken {
+		return err
 	}
 	defer lock.Unlock(ctx)
 	if db.Stock(ctx) > 0 {
-		db.Sell(ctx, buyer)
+		return db.Sell(ctx, buyer)
 	}
+	return nil
 }

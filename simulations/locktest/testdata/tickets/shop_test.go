@@ -21,7 +21,7 @@ func TestLastTicket(t *testing.T) {
 		}
 		run.Wait()
 		require.LessOrEqual(run, db.Sold(), 1)
-	}, locktest.Expiries(1), locktest.Faults(0))
+	})
 }
 
 type fakeDatabase struct{ stock, sold int }
@@ -34,10 +34,12 @@ func (db *fakeDatabase) Stock(ctx context.Context) int {
 	return db.stock
 }
 
-func (db *fakeDatabase) Sell(ctx context.Context, buyer string) {
-	locktest.Step(ctx, "sell to "+buyer)
-	db.stock--
-	db.sold++
+func (db *fakeDatabase) Sell(ctx context.Context, buyer string) error {
+	return locktest.Call(ctx, "sell to "+buyer, func() error {
+		db.stock--
+		db.sold++
+		return nil
+	}, nil)
 }
 
 func (db *fakeDatabase) Sold() int { return db.sold }
