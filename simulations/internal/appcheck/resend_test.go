@@ -82,6 +82,8 @@ func breakingClient(t *testing.T, nth int32) *redis.Client {
 	})
 	t.Cleanup(func() { _ = client.Close() })
 	require.NoError(t, client.Ping(t.Context()).Err())
+	_, err := client.Pipelined(t.Context(), func(p redis.Pipeliner) error { return p.Ping(t.Context()).Err() })
+	require.NoError(t, err) // a pipeline may have a connection of its own, whose handshake must not count
 	replies.Store(nth)
 	return client
 }
