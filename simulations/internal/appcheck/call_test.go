@@ -96,6 +96,22 @@ func TestCallWithAnEndedContextIsNotMade(t *testing.T) {
 	require.Equal(t, []string{"abort false"}, logs)
 }
 
+func TestPauseBeforeACallCanOutlastItsDeadline(t *testing.T) {
+	logs := logsOf(t, within(1, 0), func(ctx context.Context, client *redis.Client, log func(any)) {
+		ctx, cancel := context.WithTimeout(ctx, time.Second)
+		defer cancel()
+		pay(ctx, client, log)
+	})
+	require.ElementsMatch(t, []string{"effect true", "abort false"}, logs)
+}
+
+func TestCallOfAGoroutineThatOutlivesItsProcess(t *testing.T) {
+	logs := logsOf(t, within(0, faults.KindFailedCall), func(ctx context.Context, client *redis.Client, log func(any)) {
+		time.AfterFunc(time.Millisecond, func() { pay(ctx, client, log) })
+	})
+	require.Subset(t, logs, []string{"effect true", "abort false", "effect false", "false effect"})
+}
+
 func TestCallOutsideOfAProcessHasItsEffect(t *testing.T) {
 	declined := errors.New("declined")
 	call := func() {
