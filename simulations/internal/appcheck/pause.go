@@ -53,6 +53,7 @@ type pausing struct {
 	long      bool // the last pause has begun with "t" or "d"
 	wakeUpsIn int  // steps "w" since the last pause has begun
 	polled    bool // the last step of a process was a poll
+	outlasted bool // a pause that has begun with "w" was prolonged after a poll
 	deadlines []deadline
 	setupKeys map[time.Duration][]string // expiringKeys before the first step
 }
@@ -78,7 +79,7 @@ func (x *execution) pauseChoice(step string, preemptions int) []search.Choice {
 
 // expiryChoices returns the pauses until a TTL or a deadline ends.
 func (x *execution) expiryChoices() (choices []search.Choice) {
-	if x.expiries >= x.bounds.Expiries {
+	if x.expiries >= x.bounds.Expiries || x.outlasted { // each further poll would repeat all expiries
 		return nil
 	}
 	limit := x.pauseLimit(x.bounds.MaxPause)
@@ -108,13 +109,19 @@ func (x *execution) waitChoices() []search.Choice {
 	switch {
 	case !slices.ContainsFunc(x.processes, maySleep):
 	case x.inPause():
-		if x.wakeUpsIn < singleWakeUps || x.wakeUpsIn < maxWakeUps && (!x.long || x.bounds.MaxPause != NoMaxPause || x.replays()) {
+		if x.wakeUpsIn < singleWakeUps || x.mayOutlastPolling() {
 			return []search.Choice{choice(schedule.Wait, 0)}
 		}
 	case x.delays < x.bounds.Delays:
 		return x.pauseChoice(schedule.Wait, preemptionsOf(x.delays, x.expiries))
 	}
 	return nil
+}
+
+// mayOutlastPolling reports whether a pause can go on after singleWakeUps. After an expiry, only MaxPause asks for that.
+func (x *execution) mayOutlastPolling() bool {
+	wanted := !x.long || x.bounds.MaxPause != NoMaxPause || x.replays()
+	return wanted && x.wakeUpsIn < maxWakeUps && slices.ContainsFunc(x.processes, (*process).sleeps)
 }
 
 // stepWhilePolling returns the only next step if a pause outlasts the polling of other processes; otherwise "".
@@ -180,6 +187,7 @@ func (x *execution) pauseUntilWakeUp() {
 		x.long, x.wakeUpsIn = false, 0
 	}
 	x.wakeUpsIn++
+	x.outlasted = x.outlasted || !x.long && x.polled && x.wakeUpsIn > 1
 	x.beginPauses()
 	began, unfinished, end := x.runtime.Now(), len(x.unfinished()), x.wakeUpLimit()
 	for !slices.ContainsFunc(x.processes, (*process).isOnTime) && len(x.unfinished()) == unfinished {
