@@ -8,6 +8,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/verdict"
@@ -41,7 +42,7 @@ func (l *Lab) shop(args arguments) error {
 
 // remarks explains a run that lacks the pause or the fault of its situation.
 func remarks(s shopcheck.Situation, r appcheck.Result) (text string) {
-	undisturbed := s.Bounds.Expiries+s.Bounds.Faults > 0 && r.Schedule == strings.ToUpper(r.Schedule)
+	undisturbed := s.Bounds.Expiries+s.Bounds.Faults > 0 && !schedule.Disturbed(r.Schedule)
 	switch {
 	case undisturbed && r.Failure != "":
 		text += "\n" + i18n.Text("This handler needs no pause or fault to damage the data.") + "\n"

@@ -32,7 +32,9 @@ type Bounds struct {
 	Preemptions int
 	TimeLimit   time.Duration // simulated time of one run, without its expiries
 	MaxSteps    int           // of all runs together
-	EnoughSteps int           // replaces MaxSteps once every required run was tried; 0: it does not
+
+	TrustsSubscriptions bool // no process is overtaken just before it subscribes
+	EnoughSteps         int  // replaces MaxSteps once every required run was tried; 0: it does not
 }
 
 // DefaultBounds returns the bounds of a test without options.

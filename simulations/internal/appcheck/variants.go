@@ -103,7 +103,7 @@ func inSubscribe() bool {
 
 func (p *process) beforeSubscribe() {
 	last := p.lastStep.Load()
-	if last == nil { // to stop here is the same as to begin later
+	if last == nil || p.x.bounds.TrustsSubscriptions && !p.x.replays() { // before the first step, it can begin later instead
 		return
 	}
 	p.x.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})

@@ -37,6 +37,19 @@ func TestEachLetterHasOneMeaning(t *testing.T) {
 	}
 }
 
+func TestVariantIsNoFault(t *testing.T) {
+	for _, letter := range strings.Split(variantLetters, "") {
+		step := "B2" + letter
+		process, nth, fault := ParseStep(step)
+		require.Equal(t, []any{1, 1, faults.None}, []any{process, nth, fault}, step)
+		require.Equal(t, []string{step, "d2"}, Split(step+"d2"))
+		require.False(t, Disturbed(step))
+	}
+	for _, step := range []string{"Ac", Tick, Deadline, Wait, Failover} {
+		require.True(t, Disturbed("A"+step), step)
+	}
+}
+
 func TestAbbreviateCountsCharacters(t *testing.T) {
 	longest := strings.Repeat("锁", 40)
 	require.Equal(t, longest, Abbreviate(longest))

@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/shop"
 )
@@ -51,11 +52,11 @@ const situationMark = "-"
 
 // Select returns the situations that a command asks for, and the steps of its schedule. Without a name and a schedule,
 // it returns all situations.
-func (e Exercise) Select(name, schedule string) (situations []Situation, steps string, err error) {
-	if name == "" && schedule == "" {
+func (e Exercise) Select(name, text string) (situations []Situation, steps string, err error) {
+	if name == "" && text == "" {
 		return e.Situations(), "", nil
 	}
-	steps, suffix, _ := strings.Cut(schedule, situationMark)
+	steps, suffix, _ := strings.Cut(text, situationMark)
 	s, err := e.FindSituation(cmp.Or(name, suffix, e.FailsIn))
 	return []Situation{s}, steps, err
 }
@@ -67,7 +68,7 @@ func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (res
 	program := s.program(h)
 	switch {
 	case s.Bounds.Faults > 0 || s.Bounds.Expiries > 0: // a lock can remain until its lease ends
-	case steps != strings.ToUpper(steps): // the reader has added a fault, so a request may fail
+	case schedule.Disturbed(steps): // the reader has added a fault, so a request may fail
 		s.MinSales = 0
 		program = s.program(h)
 	case s.MinSales > 0: // otherwise a handler may run out of time before it unlocks

@@ -80,6 +80,7 @@ func Requests(buyers ...string) (requests []Request) {
 func Within(expiries int, kinds appcheck.Kinds) appcheck.Bounds {
 	b := appcheck.DefaultBounds()
 	b.Expiries, b.Delays, b.Preemptions, b.TimeLimit = expiries, 0, 2, time.Minute
+	b.TrustsSubscriptions = true // the shop is not about the inside of a lock
 	if kinds != 0 {
 		b.Faults, b.Kinds = 1, kinds
 	}
