@@ -22,11 +22,12 @@ func boundsOf(options ...Option) appcheck.Bounds {
 func TestWordsOfResults(t *testing.T) {
 	var out strings.Builder
 	for _, length := range []time.Duration{time.Millisecond, time.Second, 10001 * time.Millisecond, 24 * time.Hour} {
-		fmt.Fprintln(&out, describeNeeds(appcheck.Result{Pauses: []appcheck.Pause{{Process: "A", Length: length}}}, boundsOf()))
+		fmt.Fprintln(&out, describeNeeds(appcheck.Result{Pauses: []appcheck.Pause{{Process: "A", Length: length, AtStart: true}}}, boundsOf()))
 	}
 	lostReply := appcheck.Result{Faults: []faults.ID{faults.LoseReply}}
 	several := appcheck.Result{
-		Pauses: []appcheck.Pause{{Process: "B", Length: 5 * time.Second}}, Faults: []faults.ID{faults.Crash, faults.CrashAfter},
+		Pauses: []appcheck.Pause{{Process: "A", Length: time.Hour, AtStart: true}, {Process: "B", Length: 5 * time.Second}},
+		Faults: []faults.ID{faults.Crash, faults.CrashAfter},
 	}
 	fmt.Fprintln(&out, describeNeeds(appcheck.Result{}, boundsOf()))
 	fmt.Fprintln(&out, describeNeeds(lostReply, boundsOf(Faults(1))))

@@ -27,7 +27,7 @@ const (
 func describeNeeds(result appcheck.Result, bounds appcheck.Bounds) string {
 	var needs, options []string
 	var longest time.Duration
-	for _, pause := range result.Pauses {
+	for _, pause := range notablePauses(result.Pauses) {
 		needs = append(needs, i18n.Sprintf(isPaused, pause.Process, trace.Seconds(pause.Length)))
 		longest = max(longest, pause.Length)
 	}
@@ -53,6 +53,15 @@ func describeNeeds(result appcheck.Result, bounds appcheck.Bounds) string {
 		text += "(" + option + ")\n"
 	}
 	return text
+}
+
+// notablePauses omits the processes that only start later, which is normal, unless the run has no other pause.
+func notablePauses(all []appcheck.Pause) []appcheck.Pause {
+	midway := slices.DeleteFunc(slices.Clone(all), func(p appcheck.Pause) bool { return p.AtStart })
+	if len(midway) == 0 {
+		return all
+	}
+	return midway
 }
 
 // enumerate joins clauses, and names each of them once.

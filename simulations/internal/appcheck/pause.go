@@ -20,6 +20,7 @@ type Pause struct {
 	Process string
 	Length  time.Duration
 	Until   PauseEnd // the last in the list of constants, if the pause has outlasted several
+	AtStart bool     // the process has not begun: it only starts later
 }
 
 // PauseEnd is what a pause waits for.
@@ -230,7 +231,7 @@ func (x *execution) beginPauses() {
 		p.delayed = p.canStep()
 		if p.delayed && p.pause == nil {
 			p.pause = &openPause{len(x.pauses), len(x.recorder.trace)}
-			x.pauses = append(x.pauses, Pause{Process: p.Name})
+			x.pauses = append(x.pauses, Pause{Process: p.Name, AtStart: !p.Began()})
 			x.recorder.Record(p.Process, trace.Event{Kind: trace.Stopped})
 		}
 	}
