@@ -40,3 +40,13 @@ func (e *exploration) hasDoneEnough() bool {
 	enough := e.bounds.EnoughSteps
 	return e.simplest == nil && enough > 0 && e.steps >= enough && e.bounds.satisfiedBy(e.result.Preemptions)
 }
+
+// simplifyingWork returns for how many steps a simpler failure is searched after the first one. Without a limit on
+// preemptions, the simpler runs are often too many to try, so a failure that was found quickly is reported quickly.
+func (e *exploration) simplifyingWork() int {
+	const least, most = 5000, 30_000
+	if e.bounds.Preemptions < Unlimited {
+		return most
+	}
+	return min(max(least, e.steps), most)
+}
