@@ -2,10 +2,12 @@ package sim
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/trace"
 )
@@ -38,4 +40,20 @@ func (r *roundTrip) resendAsStep(ctx context.Context) error {
 	r.process.Record(trace.Event{Kind: trace.Resent})
 	r.resends++
 	return r.run(ctx)
+}
+
+// connectionBreaks reports whether the client has to send the command again, because the connection broke
+// before the reply. After WATCH it cannot: only that connection would do.
+func (r *roundTrip) connectionBreaks() bool {
+	return r.process.takeFault(r.fault, faults.Resend) && !r.process.watching
+}
+
+// disconnect leaves it to another client whether it sends the command again.
+func (r *roundTrip) disconnect() error {
+	r.process.exitIfDead()
+	r.process.Unanswered = true
+	r.process.disconnectedFrom = fmt.Sprint(r.cmd.Args())
+	r.process.Record(trace.Event{Kind: trace.ReplyLost})
+	r.token.Yield("reply")
+	return clienthook.Fail(r.cmds, clienthook.ErrDisconnected)
 }
