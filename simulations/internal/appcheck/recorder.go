@@ -130,5 +130,24 @@ func (r *recorder) withSources() trace.Trace {
 		}
 		e.Callers = nil
 	}
-	return r.trace
+	return withoutLateStarts(r.trace)
+}
+
+// withoutLateStarts omits the pause of a process that has not begun, if another process is paused midway. That pause
+// already explains why the first one begins late.
+func withoutLateStarts(all trace.Trace) trace.Trace {
+	var kept trace.Trace
+	begun, midway := map[string]bool{}, false
+	for _, e := range all {
+		isPause := e.Kind == trace.Stopped && e.Lasts > 0
+		if isPause && !begun[e.Actor] {
+			continue
+		}
+		begun[e.Actor], midway = true, midway || isPause
+		kept = append(kept, e)
+	}
+	if !midway {
+		return all
+	}
+	return kept
 }

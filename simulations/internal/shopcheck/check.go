@@ -6,6 +6,7 @@ package shopcheck
 import (
 	"context"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -17,6 +18,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -58,7 +60,7 @@ type Situation struct {
 // of one that passes. The error says why there is no verdict.
 func Explore(t *testing.T, h Handler, s Situation) (appcheck.Result, error) {
 	result, err := appcheck.Explore(t, s.program(h), s.Bounds)
-	shortenScripts(result.Trace)
+	result.Trace = withoutLockDetails(result.Trace)
 	switch {
 	case err != nil || result.Failure != "":
 		return result, err
@@ -77,7 +79,7 @@ const errTooManyRuns = i18n.Error("the handler has too many interleavings to try
 // Replay runs a handler with one schedule.
 func Replay(t *testing.T, h Handler, s Situation, schedule string) (appcheck.Result, error) {
 	result, err := appcheck.Replay(t, s.program(h), s.Bounds, schedule)
-	shortenScripts(result.Trace)
+	result.Trace = withoutLockDetails(result.Trace)
 	return result, err
 }
 
@@ -93,14 +95,19 @@ func Report(r appcheck.Result, err error) verdict.Report {
 	return report
 }
 
-// shortenScripts keeps only the first key of each script, because the shop is not about the inside of a lock.
-func shortenScripts(tr trace.Trace) {
+// withoutLockDetails keeps only the first key of each script, and omits the renewals that a paused watchdog does not
+// send, because the shop is not about the inside of a lock.
+func withoutLockDetails(tr trace.Trace) trace.Trace {
 	const kept = 3 // the script, the number of keys, and the first key
 	for i := range tr {
 		if c := &tr[i].Command; strings.HasPrefix(c.Name, "eval") {
 			c.Args = c.Args[:min(kept, len(c.Args))]
 		}
 	}
+	return slices.DeleteFunc(tr, func(e trace.Event) bool {
+		explained, _ := meaning.Explain(e)
+		return e.Kind == trace.NotSent && explained.Command.Script == "extend.lua"
+	})
 }
 
 func (s Situation) program(h Handler) appcheck.Program {

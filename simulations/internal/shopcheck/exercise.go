@@ -82,7 +82,7 @@ func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (res
 	if result.Stopped {
 		return result, errTooManyRuns
 	}
-	shortenScripts(result.Trace)
+	result.Trace = withoutLockDetails(result.Trace)
 	if result.Schedule != "" && s.Name != e.FailsIn {
 		result.Schedule += situationMark + s.Name
 	}
