@@ -52,8 +52,9 @@ func StepResult(ctx context.Context, value any) { appcheck.StepResult(ctx, fmt.S
 
 // Call is a Step with an effect in another system, such as a commit or a payment, and returns the error of effect. With
 // the fault FailedCall, it returns a timeout instead, and the effect has happened, never happens, or happens at a later
-// step: within a minute of sleeps and waits, and before Run.Wait returns. If ctx ends before the turn of the call, there
-// is no effect, and Call returns the error of ctx.
+// step: within a minute of sleeps and waits, and before Run.Wait returns. If ctx has ended, there is no effect, and Call
+// returns the error of ctx. If it ends while the call waits for its turn, the effect is tried as well, because a process
+// can be paused after the check of its context. Only a statement in a transaction of database/sql has none then.
 //
 // abort runs in place of an effect that will never happen, also if the process crashes at this step, so that a fake can
 // roll back. It can be nil. Both functions are atomic: they must not sleep, wait or send commands.

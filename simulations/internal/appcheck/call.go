@@ -56,9 +56,9 @@ func (c *call) make(ctx context.Context) error {
 	token := p.NewRunToken()
 	defer token.Release()
 
-	fault := c.awaitTurn(ctx, token)
+	fault, made := c.awaitTurn(ctx, token)
 	switch {
-	case ctx.Err() != nil:
+	case !made || ctx.Err() != nil && p.returnsEarly(ctx, c.callers): // its transaction is rolled back
 		c.record(trace.Stepped, i18n.Text(callNotMade))
 		c.abort()
 		return ctx.Err()
@@ -73,26 +73,26 @@ func (c *call) make(ctx context.Context) error {
 	}
 	err := c.takeEffect()
 	if fault == faults.CallWithEffect {
-		p.Record(trace.Event{Kind: trace.ReplyLost})
+		p.Record(trace.Event{Kind: trace.Stepped, Call: i18n.Text(failsAfterEffect)})
 		return errCallFailed
 	}
 	token.FinishCall(fault)
 	return err
 }
 
-// awaitTurn returns the fault of the call. If the process crashes meanwhile, it does not return, and Ended aborts the call.
-func (c *call) awaitTurn(ctx context.Context, token *sim.RunToken) faults.ID {
+// awaitTurn returns what YieldCall does. If the process crashes meanwhile, it does not return, and Ended aborts the call.
+func (c *call) awaitTurn(ctx context.Context, token *sim.RunToken) (fault faults.ID, made bool) {
 	p := c.process
 	p.x.mu.Lock()
 	p.waitingCalls = append(p.waitingCalls, c)
 	p.x.mu.Unlock()
 
-	fault := token.YieldCall(ctx, stepPoint, stepSortKey(c.description, c.callers))
+	fault, made = token.YieldCall(ctx, stepPoint, stepSortKey(c.description, c.callers))
 
 	p.x.mu.Lock()
 	defer p.x.mu.Unlock()
 	p.waitingCalls = slices.DeleteFunc(p.waitingCalls, func(other *call) bool { return other == c })
-	return fault
+	return fault, made
 }
 
 func (c *call) record(kind trace.Kind, result string) {
@@ -188,6 +188,7 @@ func (x *execution) isOtherSystem() bool {
 }
 
 const (
-	callNotMade   = "not sent: its context has ended"
-	blockedEffect = "a function that was passed to Call or OnCrash sleeps, waits or sends a command; do that before Call, or in a process"
+	callNotMade      = "not sent: its context has ended"
+	failsAfterEffect = "the call fails, although it had its effect"
+	blockedEffect    = "a function that was passed to Call or OnCrash sleeps, waits or sends a command; do that before Call, or in a process"
 )

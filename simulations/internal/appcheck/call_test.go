@@ -2,6 +2,7 @@ package appcheck
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"maps"
@@ -105,8 +106,39 @@ func TestPauseBeforeACallCanOutlastItsDeadline(t *testing.T) {
 	require.ElementsMatch(t, []string{"effect true", "abort false"}, logs)
 }
 
+// The deadline is half of the lease. Whatever writes, the process can be paused after the check of its context.
+func TestDeadlineFencesNoWrite(t *testing.T) {
+	for name, write := range map[string]func(context.Context, *redis.Client, func() error){
+		"Call": func(ctx context.Context, _ *redis.Client, effect func() error) { _ = Call(ctx, "sell", effect, nil) },
+		"command": func(ctx context.Context, client *redis.Client, effect func() error) {
+			if client.Incr(ctx, "sold").Err() == nil {
+				_ = effect()
+			}
+		},
+		"commit": func(ctx context.Context, _ *redis.Client, effect func() error) {
+			db := sql.OpenDB(fakeSQL{commit: func() error { return Call(ctx, "commit", effect, nil) }})
+			defer db.Close()
+			if tx, err := db.BeginTx(ctx, nil); err == nil {
+				_ = tx.Commit()
+			}
+		},
+	} {
+		program := lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
+			ctx, cancel := context.WithTimeout(ctx, ttl/2)
+			defer cancel()
+			if client.SetNX(ctx, "lock", "", ttl).Val() && db.read(ctx) > 0 {
+				write(ctx, client, func() error { db.left--; db.sold++; return nil })
+			}
+		})
+		result := explore(t, program, within(1, 0))
+		require.NotEmpty(t, result.Failure, name)
+		require.Contains(t, timeline(result), sentInTime, name)
+		require.Empty(t, explore(t, program, pausesUpTo(time.Second)).Failure, name)
+	}
+}
+
 func TestCallOfAGoroutineThatOutlivesItsProcess(t *testing.T) {
-	logs := logsOf(t, within(0, faults.KindFailedCall), func(ctx context.Context, client *redis.Client, log func(any)) {
+	logs := logsOf(t, within(1, faults.KindFailedCall), func(ctx context.Context, client *redis.Client, log func(any)) {
 		time.AfterFunc(time.Millisecond, func() { pay(ctx, client, log) })
 	})
 	require.Subset(t, logs, []string{"effect true", "abort false", "effect false", "false effect"})

@@ -15,7 +15,7 @@ import (
 
 // takeStep calls step, which blocks until its turn. In a transaction, it returns early if ctx ends.
 func (p *process) takeStep(ctx context.Context, callers *[32]uintptr, step func() error) error {
-	if ctx.Done() == nil || ctx.Done() == p.Context().Done() || !inTransaction(callers) {
+	if !p.returnsEarly(ctx, callers) {
 		return step()
 	}
 	result := make(chan error, 1)
@@ -37,8 +37,16 @@ func (p *process) takeStep(ctx context.Context, callers *[32]uintptr, step func(
 	return nil
 }
 
-func inTransaction(callers *[32]uintptr) bool {
+// returnsEarly reports whether a step is a statement of a transaction, with a context that can end. Nothing waits for
+// a commit.
+func (p *process) returnsEarly(ctx context.Context, callers *[32]uintptr) bool {
+	if ctx.Done() == nil || ctx.Done() == p.Context().Done() {
+		return false
+	}
 	return slices.ContainsFunc(stacktrace.Callers(callers[:]), func(f stacktrace.Frame) bool {
+		if strings.HasPrefix(f.Function, "database/sql.(*Tx).Commit") {
+			return false
+		}
 		return strings.HasPrefix(f.Function, "database/sql.(*Tx).") || strings.HasPrefix(f.Function, "database/sql.(*Stmt).")
 	})
 }

@@ -16,15 +16,22 @@ import (
 // fakeSQL is a driver, its connection and its transaction.
 type fakeSQL struct {
 	sqldriver.Conn
-	exec func(ctx context.Context, query string) error
+	exec   func(ctx context.Context, query string) error
+	commit func() error // may be nil
 }
 
 func (f fakeSQL) Connect(context.Context) (sqldriver.Conn, error) { return f, nil }
 func (f fakeSQL) Driver() sqldriver.Driver                        { return nil }
 func (f fakeSQL) Begin() (sqldriver.Tx, error)                    { return f, nil }
-func (f fakeSQL) Commit() error                                   { return nil }
 func (f fakeSQL) Rollback() error                                 { return nil }
 func (f fakeSQL) Close() error                                    { return nil }
+
+func (f fakeSQL) Commit() error {
+	if f.commit == nil {
+		return nil
+	}
+	return f.commit()
+}
 
 func (f fakeSQL) ExecContext(ctx context.Context, query string, _ []sqldriver.NamedValue) (sqldriver.Result, error) {
 	return sqldriver.ResultNoRows, f.exec(ctx, query)

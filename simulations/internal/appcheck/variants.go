@@ -2,6 +2,7 @@ package appcheck
 
 import (
 	"context"
+	"errors"
 	"net"
 	"runtime"
 	"slices"
@@ -10,10 +11,13 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
+	"redislocklab/simulations/trace"
 )
 
 // A step can go in other ways without any fault. Package schedule lists these variants.
@@ -21,7 +25,7 @@ import (
 // variantsOf returns the variants of a step with this name.
 func (x *execution) variantsOf(p *process, step *sim.Step, name string) (choices []search.Choice) {
 	// The client looks at the context just before it sends. The plain step is the case that it had done so in time.
-	if step.IsCommand && step.Context != nil && step.Context.Err() != nil {
+	if contextError(step) != nil {
 		choices = append(choices, choice(name+schedule.Unsent, 0))
 	}
 	if x.knows(fact{kind: subscribesAfter, process: p.Index, point: pointOf(step)}) {
@@ -31,6 +35,23 @@ func (x *execution) variantsOf(p *process, step *sim.Step, name string) (choices
 		choices = append(choices, choice(name+schedule.OnlyBegin, expiryCost))
 	}
 	return choices
+}
+
+// contextError returns why the context of a command or a Call has ended; nil: it has not, or this is another step.
+func contextError(step *sim.Step) error {
+	if step.Context == nil || !step.IsCommand && !step.IsCall {
+		return nil
+	}
+	return step.Context.Err()
+}
+
+const sentInTime = "was paused after the check of its context"
+
+// explainLateStep says in the trace why a step is sent after its deadline.
+func (p *process) explainLateStep(step *sim.Step, fault faults.ID) {
+	if !step.Cancelled && fault != faults.Crash && errors.Is(contextError(step), context.DeadlineExceeded) {
+		p.x.recorder.Record(p.Process, trace.Event{Kind: trace.Stepped, Call: i18n.Text(sentInTime)})
+	}
 }
 
 // onlyBegun reports whether the last step has left a process before its first step, so that a pause can follow.
