@@ -52,7 +52,7 @@ func describeOmissions(result appcheck.Result, bounds appcheck.Bounds) (text str
 		text = wrap(i18n.Sprintf(faultsLeft, strings.Join(untried, i18n.TextIn("enumeration", ", ")))) + "\n"
 	}
 	if result.CutOff {
-		return text + wrap(i18n.Sprintf(cutOff, trace.Seconds(appcheck.FollowTime)))
+		return text + wrap(i18n.Sprintf(cutOff, trace.Seconds(result.FollowedFor)))
 	}
 	return text + i18n.Text(noneCutOff)
 }

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
+
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/golden"
@@ -37,10 +39,12 @@ func TestWordsOfResults(t *testing.T) {
 	stoppedAfter := func(preemptions int) appcheck.Result {
 		return appcheck.Result{Runs: 20_000, Steps: 300_012, Processes: 3, Stopped: true, Preemptions: preemptions}
 	}
+	noExpiry := appcheck.Result{Runs: 6, Processes: 2}
 	for _, text := range []string{
 		describePass(stoppedAfter(3), boundsOf()),
+		describePass(noExpiry, triedBounds(noExpiry, boundsOf(MaxPause(time.Second)))),
 		describeOmissions(appcheck.Result{}, boundsOf()),
-		describeOmissions(appcheck.Result{CutOff: true}, boundsOf(Faults(1))),
+		describeOmissions(appcheck.Result{CutOff: true, FollowedFor: appcheck.FollowTime}, boundsOf(Faults(1))),
 		describeOmissions(appcheck.Result{}, boundsOf(Faults(1, Fault(faults.AllKinds)))),
 		describeStop(stoppedAfter(1), boundsOf()),
 		describeStop(stoppedAfter(-1), boundsOf(Faults(2))),
@@ -56,4 +60,11 @@ func TestWordsOfResults(t *testing.T) {
 	p.show(stoppedAfter(1))
 	p.show(stoppedAfter(2)) // too early again
 	golden.Require(t, "results", out.String())
+}
+
+func TestReplayNoticesAPauseBeyondMaxPause(t *testing.T) {
+	result := appcheck.Result{Pauses: []appcheck.Pause{{Length: time.Millisecond}, {Length: time.Minute}}}
+	require.True(t, exceedsMaxPause(result, boundsOf(MaxPause(time.Second))))
+	require.False(t, exceedsMaxPause(result, boundsOf(MaxPause(time.Minute))))
+	require.False(t, exceedsMaxPause(result, boundsOf()))
 }

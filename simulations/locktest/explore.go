@@ -3,6 +3,7 @@ package locktest
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,12 +17,16 @@ import (
 // are Redis commands and calls of Step. Sleeps, deadlines and TTLs use a simulated clock.
 //
 // test creates the data, adds the processes with run.Process, calls run.Wait, and checks the data. It must start from
-// the same state every time, and is never called concurrently.
+// the same state every time, and is never called concurrently. It can be called several times for one run.
 //
 // If a run fails, Explore ends t with the simplest such run, and a command that repeats it. Runs with fewer
 // preemptions are tried first. If the work limit ends the exploration, the test fails, unless every run with up to two
 // preemptions was tried and the option Preemptions does not ask for more. A long exploration reports its progress on
 // standard error.
+//
+// Explore gives the global generator of math/rand a random seed, to notice whether the code draws from it, and a fixed
+// one during each run if it does. For each such call of rand.Seed, it briefly changes the variable GODEBUG. So a seed
+// that the test binary has set is lost; use rand.New for a sequence of your own.
 func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
@@ -34,6 +39,9 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 		}
 	}
 	result, err := s.execute(t, func(run *appcheck.Run) { test(&Run{run}) })
+	if s.schedule != "" && exceedsMaxPause(result, s.Bounds) {
+		t.Log(drawing.Fill(logColumns, i18n.Sprintf(replaysLongPause, s.MaxPause)))
+	}
 	switch {
 	case err != nil:
 		t.Fatal(i18n.Sprintf(cannotExplore, err))
@@ -44,7 +52,7 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	case s.schedule != "":
 		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
 	default:
-		t.Log(describePass(result, s.Bounds) + "\n" + describeOmissions(result, s.Bounds))
+		t.Log(describePass(result, triedBounds(result, s.Bounds)) + "\n" + describeOmissions(result, s.Bounds))
 		if s.Expiries > 0 && !result.Expired {
 			t.Log(i18n.Text(noExpiry))
 		}
@@ -70,16 +78,29 @@ func (s settings) execute(t *testing.T, program appcheck.Program) (appcheck.Resu
 	return appcheck.ExploreObserved(t, program, s.Bounds, newProgress(os.Stderr, t.Name()).show)
 }
 
+// triedBounds allows no expiry if no run could have one.
+func triedBounds(result appcheck.Result, bounds appcheck.Bounds) appcheck.Bounds {
+	if !result.Expired {
+		bounds.Expiries = 0
+	}
+	return bounds
+}
+
+func exceedsMaxPause(result appcheck.Result, bounds appcheck.Bounds) bool {
+	return slices.ContainsFunc(result.Pauses, func(p appcheck.Pause) bool { return p.Length > bounds.MaxPause })
+}
+
 const (
-	cannotExplore  = "cannot explore this test: %s"
-	replayPasses   = "only the run %s was tried, and it passes:"
-	randomSelect   = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
-	fixedSeed      = "math/rand had the same seed in every run, so one sequence of its numbers was tried. The whole test binary shares that seed during a run, and other explorations wait."
-	mapOrder       = "The steps at %s come in another order in each run, as in a loop over a map, so some orders may be missing. Loop over slices.Sorted(maps.Keys(m))."
-	equalSteps     = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
-	noExpiry       = "no expiry was tried, because no TTL could end during a pause"
-	failsSometimes = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
-	repeatRun      = "Repeat this run:"
+	replaysLongPause = "A replay follows its schedule, and this one has a longer pause than MaxPause(%s). To see what the option excludes, run the test without the schedule."
+	cannotExplore    = "cannot explore this test: %s"
+	replayPasses     = "only the run %s was tried, and it passes:"
+	randomSelect     = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
+	fixedSeed        = "math/rand had the same seed in every run, so one sequence of its numbers was tried. The whole test binary shares that seed during a run, and other explorations wait."
+	mapOrder         = "The steps at %s come in another order in each run, as in a loop over a map, so some orders may be missing. Loop over slices.Sorted(maps.Keys(m))."
+	equalSteps       = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
+	noExpiry         = "no expiry was tried, because no TTL could end during a pause"
+	failsSometimes   = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
+	repeatRun        = "Repeat this run:"
 )
 
 // logColumns is what go test leaves of a terminal with 80 columns.

@@ -93,6 +93,10 @@ const (
 // ended.
 const UnlockWithEndedContext = "Unlock with a context that has ended"
 
+// ContextCheck is the Call of a Stopped event if the process had checked its context before the pause, and so sends a
+// command after its deadline.
+const ContextCheck = "the check of its context"
+
 // These texts replace an error in Event.Error and Reply.Text. They are English in every language of the output.
 const (
 	GaveUp  = "gave up"  // the context has ended

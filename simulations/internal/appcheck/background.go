@@ -9,6 +9,7 @@ import (
 
 // A goroutine can outlive its process. But if none does, no time must pass before the assertions, which may look at a
 // TTL. So a run looks for such goroutines after its assertions. If one wakes up soon, the run is repeated, and waits.
+// assertions.go keeps the assertions and this waiting from disturbing each other.
 
 const (
 	// FollowTime is how long goroutines are followed after the last process has returned.
@@ -21,6 +22,10 @@ const (
 // background is what an execution knows about the time after its processes.
 type background struct {
 	returnedAt  time.Duration // when the last process has returned
+	returnSteps int           // the steps until then
+	asserted    bool          // the run has reached its assertions
+	ended       uint64        // goroutines of the test binary that have ended during the assertions
+	followedFor time.Duration // after returnedAt, if a goroutine is cut off
 	assertedAt  time.Duration // when the assertions have begun
 	followed    int           // wake-ups
 	lastUnsent  time.Duration // when a command was last not sent
@@ -28,12 +33,26 @@ type background struct {
 	endsUnseen  bool          // a goroutine has ended in FollowTime without a step
 }
 
+// followsGoroutines reports whether time can pass between the processes and the assertions.
+func (b Bounds) followsGoroutines() bool { return !b.assertsAtOnce && b.Expiries+b.Delays > 0 }
+
 // executeAndFollow is execute, with all that goroutines do in FollowTime.
 func (e *exploration) executeAndFollow(p plan) (*execution, error) {
 	for {
 		p.inspect = p.watchNetwork || p.detailed || e.inspects
 		x, err := e.execute(p)
-		if err != nil || x.missedUntil <= p.followUntil || x.failedOuterTest {
+		if err != nil || x.failedOuterTest {
+			return x, err
+		}
+		if err := e.lookBeforeAssertions(x); err != nil {
+			return nil, err
+		}
+		if x.missedUntil <= p.followUntil || !e.bounds.followsGoroutines() {
+			if x.missedUntil > p.followUntil {
+				x.cutOffAfter(0)
+			}
+			err = e.excuseDelay(x)
+			e.noteCutOff(x)
 			return x, err
 		}
 		e.steps -= len(x.taken) // the next run has these steps again
@@ -42,11 +61,24 @@ func (e *exploration) executeAndFollow(p plan) (*execution, error) {
 	}
 }
 
+func (x *execution) cutOffAfter(d time.Duration) { x.cutOff, x.followedFor = true, d }
+
+// noteCutOff keeps the earliest time at which a run has stopped following a goroutine.
+func (e *exploration) noteCutOff(x *execution) {
+	if x.cutOff && (!e.result.CutOff || x.followedFor < e.result.FollowedFor) {
+		e.result.CutOff, e.result.FollowedFor = true, x.followedFor
+	}
+}
+
 // followGoroutines is called when no step is left. It lets time pass if the plan says so, and reports whether there is
 // a step now.
 func (x *execution) followGoroutines() bool {
 	if x.followed == 0 {
-		x.returnedAt = x.runtime.Now()
+		x.returnedAt, x.returnSteps = x.runtime.Now(), len(x.taken)
+	}
+	if x.control != nil {
+		x.control(x)
+		return false
 	}
 	end := x.followUntil
 	if len(x.taken) < len(x.steps) {
@@ -67,7 +99,7 @@ func (x *execution) followGoroutines() bool {
 
 func (x *execution) hasStep() bool { return slices.ContainsFunc(x.processes, (*process).canStep) }
 
-// lookForGoroutines runs after the assertions. It sets missedUntil or cutOff.
+// lookForGoroutines runs after the assertions, or in their place. It sets missedUntil or cutOff.
 func (x *execution) lookForGoroutines() {
 	end := x.returnedAt + FollowTime
 	x.runtime.RunUntilBlocked()
@@ -77,14 +109,16 @@ func (x *execution) lookForGoroutines() {
 	case wakes && x.followed < maxFollowed && x.assertedAt < wakeUp && wakeUp <= end:
 		x.missedUntil = wakeUp
 	case wakes:
-		x.cutOff = true
+		x.cutOffAfter(x.assertedAt - x.returnedAt)
 	case x.assertedAt < x.lastUnsent && x.lastUnsent <= end:
 		x.missedUntil = x.lastUnsent
 	case remaining > 0 && x.assertedAt < end && x.remainingGoroutines() < remaining:
 		x.missedUntil, x.endsUnseen = end, true
 	default:
 		_, wakes = x.awaitStep(end + lookAhead)
-		x.cutOff = wakes || remaining > 0
+		if wakes || remaining > 0 {
+			x.cutOffAfter(FollowTime)
+		}
 	}
 }
 
@@ -108,7 +142,7 @@ func (x *execution) remainingGoroutines() (n int) {
 		return 0
 	}
 	for _, g := range x.guard.Goroutines() {
-		if slices.ContainsFunc(g.Frames, frames.IsApplication) {
+		if slices.ContainsFunc(g.Frames, frames.IsApplication) && goroutineIn(g.Text) != x.testGoroutine {
 			n++
 		}
 	}

@@ -51,6 +51,10 @@ func TestGoroutineIsFollowedForAShortTime(t *testing.T) {
 		x, err := e.executeAndFollow(plan{detailed: true})
 		require.NoError(t, err)
 		require.Equal(t, []any{c.done, c.took, int(c.done) < c.rounds}, []any{done, took, x.cutOff}, name)
+		if x.cutOff { // the stated time
+			require.LessOrEqual(t, e.result.FollowedFor, FollowTime, name)
+			require.Less(t, e.result.FollowedFor, time.Duration(done+1)*c.sleep, name)
+		}
 	}
 }
 
@@ -58,10 +62,10 @@ func TestSleepInBackgroundHidesNoRace(t *testing.T) {
 	for _, first := range []time.Duration{0, time.Millisecond, 2 * time.Millisecond} {
 		result := explore(t, func(run *Run) {
 			db := &database{left: 1}
-			after := func(d time.Duration) function {
+			sellsAfter := func(d time.Duration) function {
 				return inBackground(func(ctx context.Context, client *redis.Client) { time.Sleep(d); sell(ctx, client, db) })
 			}
-			processes(after(first), after(2*time.Millisecond))(run)
+			processes(sellsAfter(first), sellsAfter(2*time.Millisecond))(run)
 			if db.sold > 1 {
 				run.Fail("oversold")
 			}
@@ -80,4 +84,114 @@ func TestTimelineShowsWhatAGoroutineDoesNotSend(t *testing.T) {
 		run.Fail("stale")
 	}, DefaultBounds())
 	require.Contains(t, timeline(result), "DEL cache -> not sent")
+}
+
+// after starts a goroutine that calls f after d, unless stop is closed before.
+func after(d time.Duration, stop <-chan struct{}, f func()) {
+	go func() {
+		select {
+		case <-stop:
+		case <-time.After(d):
+			f()
+		}
+	}()
+}
+
+func TestEndOfTheTestHidesNoGoroutine(t *testing.T) {
+	for name, start := range map[string]func(d time.Duration, f func()) (stop func()){
+		"channel": func(d time.Duration, f func()) func() {
+			stop := make(chan struct{})
+			after(d, stop, f)
+			return func() { close(stop) }
+		},
+		"timer": func(d time.Duration, f func()) func() {
+			timer := time.AfterFunc(d, f)
+			return func() { timer.Stop() }
+		},
+	} {
+		for d, followed := range map[time.Duration]bool{10 * time.Millisecond: true, 2 * FollowTime: false} {
+			result := explore(t, func(run *Run) {
+				var stop func()
+				processes(func(ctx context.Context, client *redis.Client) {
+					stop = start(d, func() { client.Set(ctx, "bad", 1, 0) })
+				})(run)
+				defer stop()
+				if run.Redis().Exists(context.Background(), "bad").Val() == 1 {
+					run.Fail("written")
+				}
+			}, DefaultBounds())
+			require.Equal(t, []bool{followed, !followed}, []bool{result.Failure != "", result.CutOff}, name)
+		}
+	}
+}
+
+func TestHiddenGoroutineOfALateRunIsFound(t *testing.T) {
+	result := explore(t, func(run *Run) {
+		stop, order, written := make(chan struct{}), "", false
+		defer close(stop)
+		process := func(ctx context.Context, _ *redis.Client) {
+			for range 3 {
+				Step(ctx, "work")
+				order += processOf(ctx).Name
+			}
+			if order == "BABABA" {
+				after(time.Millisecond, stop, func() { Step(ctx, "write"); written = true })
+			}
+		}
+		processes(process, process)(run)
+		if written {
+			run.Fail("written")
+		}
+	}, DefaultBounds())
+	require.NotEmpty(t, result.Failure)
+}
+
+func TestWaitingForAGoroutineBreaksNoAssertion(t *testing.T) {
+	const lease = 500 * time.Millisecond
+	type assertion func(client *redis.Client, took time.Duration) bool
+	exists := func(c *redis.Client, _ time.Duration) bool { return c.Exists(context.Background(), "key").Val() == 1 }
+	hasTTL := func(c *redis.Client, _ time.Duration) bool { return c.PTTL(context.Background(), "key").Val() == lease }
+	isFast := func(_ *redis.Client, took time.Duration) bool { return took == 0 }
+	reads := func(ctx context.Context, client *redis.Client) { client.Get(ctx, "other") }
+	deletes := func(ctx context.Context, client *redis.Client) { client.Del(ctx, "key") }
+	for name, c := range map[string]struct {
+		sleep time.Duration
+		work  function
+		holds assertion
+		fails bool
+	}{
+		"key":          {900 * time.Millisecond, reads, exists, false},
+		"TTL":          {time.Millisecond, reads, hasTTL, false},
+		"elapsed time": {time.Millisecond, reads, isFast, false},
+		"no step":      {time.Millisecond, func(context.Context, *redis.Client) {}, exists, false},
+		"damage":       {time.Millisecond, deletes, exists, true},
+	} {
+		program := func(run *Run) {
+			began := time.Now()
+			processes(func(ctx context.Context, client *redis.Client) {
+				client.Set(ctx, "key", 1, lease)
+				after(c.sleep, ctx.Done(), func() { c.work(ctx, client) })
+			})(run)
+			if !c.holds(run.Redis(), time.Since(began)) {
+				run.Fail("broken")
+			}
+		}
+		for expiries := range 2 {
+			result := explore(t, program, within(expiries, 0))
+			fails := c.fails && expiries > 0
+			require.Equal(t, fails, result.Failure != "", "%s\n%s", name, timeline(result))
+			require.True(t, fails || result.CutOff && result.FollowedFor == 0, name)
+		}
+	}
+}
+
+func TestNoTimePassesBeforeTheAssertionsWithoutExpiries(t *testing.T) {
+	result := explore(t, func(run *Run) {
+		began := time.Now()
+		processes(func(ctx context.Context, _ *redis.Client) {
+			after(time.Millisecond, ctx.Done(), func() { Step(ctx, "work") })
+		})(run)
+		run.Fail(time.Since(began).String())
+	}, within(0, 0))
+	require.Equal(t, "0s\n", result.Failure)
 }

@@ -35,6 +35,8 @@ type Bounds struct {
 
 	TrustsSubscriptions bool // no process is overtaken just before it subscribes
 	EnoughSteps         int  // replaces MaxSteps once every required run was tried; 0: it does not
+
+	assertsAtOnce bool // of a replay, whose other bounds are lifted: see followsGoroutines
 }
 
 // DefaultBounds returns the bounds of a test without options.
@@ -73,7 +75,7 @@ func (b Bounds) String() string {
 		}
 		text += " (" + strings.Join(names, comma) + ")"
 	}
-	if b.Expiries > 0 && b.MaxPause != NoMaxPause {
+	if b.Expiries+b.Delays > 0 && b.MaxPause != NoMaxPause {
 		text += comma + i18n.Sprintf("no pause longer than %s", b.MaxPause)
 	}
 	if b.Preemptions < Unlimited {

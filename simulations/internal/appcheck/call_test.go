@@ -16,6 +16,7 @@ import (
 
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/golden"
+	"redislocklab/simulations/trace"
 )
 
 // logsOf explores processes that write to a log, and returns the different logs.
@@ -132,7 +133,7 @@ func TestDeadlineFencesNoWrite(t *testing.T) {
 		})
 		result := explore(t, program, within(1, 0))
 		require.NotEmpty(t, result.Failure, name)
-		require.Contains(t, timeline(result), sentInTime, name)
+		require.True(t, slices.ContainsFunc(result.Trace, func(e trace.Event) bool { return e.Call == trace.ContextCheck }), name)
 		require.Empty(t, explore(t, program, pausesUpTo(time.Second)).Failure, name)
 	}
 }

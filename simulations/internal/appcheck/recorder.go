@@ -133,21 +133,24 @@ func (r *recorder) withSources() trace.Trace {
 	return withoutLateStarts(r.trace)
 }
 
-// withoutLateStarts omits the pause of a process that has not begun, if another process is paused midway. That pause
-// already explains why the first one begins late.
-func withoutLateStarts(all trace.Trace) trace.Trace {
-	var kept trace.Trace
-	begun, midway := map[string]bool{}, false
-	for _, e := range all {
+// withoutLateStarts omits the pause of a process that has not begun, if another process is paused midway for all that
+// time. That pause already explains why the first one begins late.
+func withoutLateStarts(all trace.Trace) (kept trace.Trace) {
+	var midway trace.Trace
+	begun, isLateStart := map[string]bool{}, map[int]bool{}
+	for i, e := range all {
 		isPause := e.Kind == trace.Stopped && e.Lasts > 0
-		if isPause && !begun[e.Actor] {
-			continue
+		isLateStart[i] = isPause && !begun[e.Actor] && e.Call != trace.ContextCheck
+		if isPause && begun[e.Actor] {
+			midway = append(midway, e)
 		}
-		begun[e.Actor], midway = true, midway || isPause
-		kept = append(kept, e)
+		begun[e.Actor] = begun[e.Actor] || !isPause
 	}
-	if !midway {
-		return all
+	for i, e := range all {
+		covers := func(other trace.Event) bool { return other.At <= e.At && e.At+e.Lasts <= other.At+other.Lasts }
+		if !isLateStart[i] || !slices.ContainsFunc(midway, covers) {
+			kept = append(kept, e)
+		}
 	}
 	return kept
 }

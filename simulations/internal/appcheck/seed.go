@@ -9,7 +9,8 @@ import (
 
 // Jitter from math/rand must be the same in every run, but the whole test binary shares one generator. So a run gets
 // a fixed seed, and has the generator to itself, only after a run of its exploration may have drawn a number. Other
-// explorations stay parallel, and between the runs, the seed is random.
+// explorations stay parallel, and between the runs, the seed is random. A draw can only be noticed with a known seed,
+// so every exploration replaces the seed that the test binary had.
 
 // generator is the global generator of math/rand.
 var generator struct {

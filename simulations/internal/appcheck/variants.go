@@ -12,7 +12,6 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/faults"
-	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/internal/sim"
@@ -45,12 +44,10 @@ func contextError(step *sim.Step) error {
 	return step.Context.Err()
 }
 
-const sentInTime = "was paused after the check of its context"
-
-// explainLateStep says in the trace why a step is sent after its deadline.
+// explainLateStep adds to the pause of a process why a step is sent after its deadline.
 func (p *process) explainLateStep(step *sim.Step, fault faults.ID) {
-	if !step.Cancelled && fault != faults.Crash && errors.Is(contextError(step), context.DeadlineExceeded) {
-		p.x.recorder.Record(p.Process, trace.Event{Kind: trace.Stepped, Call: i18n.Text(sentInTime)})
+	if p.pause != nil && !step.Cancelled && fault != faults.Crash && errors.Is(contextError(step), context.DeadlineExceeded) {
+		p.x.recorder.trace[p.pause.event].Call = trace.ContextCheck
 	}
 }
 
