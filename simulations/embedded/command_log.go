@@ -44,10 +44,20 @@ func (s *Server) recordCommands() {
 	m.Server().SetPreHook(func(peer *server.Peer, command string, args ...string) bool {
 		if peer.ClientName != internalPeer { // the command has been recorded already
 			log.recordWhenExecuted(m, peer, command, args)
+			s.notify(command, args)
 		}
 		return s.handleScript(peer, command, args) || s.correct(peer, command, args) || handleTime(peer, command, args) ||
 			s.handleBlocking(peer, command, args)
 	})
+}
+
+// Observe has the server call f for every later command of a client or of a script, with its name in upper case.
+func (s *Server) Observe(f func(command string, args []string)) { s.observer.Store(&f) }
+
+func (s *Server) notify(command string, args []string) {
+	if f := s.observer.Load(); f != nil {
+		(*f)(command, args)
+	}
 }
 
 // handleTime answers TIME. A real server never returns the same time twice, but this clock stands still.

@@ -35,6 +35,7 @@ type Server struct {
 	inboxes       sync.Map // redis.UniversalClient -> *inbox
 	subscriptions sync.Map // redis.UniversalClient -> *subscriptionLog
 	published     publications
+	observer      atomic.Pointer[func(command string, args []string)]
 	waiters       *waiters    // nil: miniredis blocks the commands
 	singleCommand atomic.Bool // the client has sent one command, and no pipeline
 	strict        bool        // no time passes while a client reads without a pause

@@ -29,6 +29,7 @@ var scriptCache sync.Map // [sha256.Size]byte -> scriptEffect
 // scriptEffect is what a script did. Tokens are replaced by placeholders.
 type scriptEffect struct {
 	writes  [][]string // commands that write or publish, in order
+	reads   [][]string // the other commands, for Observe
 	context any        // of miniredis, for a command that a script calls
 	reply   string     // in the Redis protocol
 }
@@ -141,20 +142,21 @@ var deterministicCommands = strings.Fields("GET SET SETNX SETEX PSETEX GETSET GE
 	"SADD SREM SISMEMBER SCARD SMEMBERS ZADD ZREM ZRANK ZREVRANK ZSCORE ZCARD ZCOUNT ZINCRBY ZRANGE ZREVRANGE " +
 	"ZRANGEBYSCORE ZREVRANGEBYSCORE ZREMRANGEBYSCORE ZREMRANGEBYRANK ZPOPMIN ZPOPMAX TIME")
 
-// record adds a command of the running script to its effect, unless it only reads. TIME is like a write: the next TIME
-// has another result.
+// record adds a command of the running script to its effect. TIME is like a write: the next TIME has another result.
 func (s *scripts) record(peer *server.Peer, command string, args []string, readOnly bool) {
 	if s.effect == nil {
 		return
 	}
 	absoluteTime := func(option string) bool { return strings.HasSuffix(strings.ToUpper(option), "XAT") }
 	s.deterministic = s.deterministic && slices.Contains(deterministicCommands, command) && !slices.ContainsFunc(args, absoluteTime)
-	if !readOnly || command == "TIME" {
-		write := []string{command}
-		for _, arg := range args {
-			write = append(write, s.tokens.hide(arg))
-		}
-		s.effect.writes, s.effect.context = append(s.effect.writes, write), peer.Ctx
+	call := []string{command}
+	for _, arg := range args {
+		call = append(call, s.tokens.hide(arg))
+	}
+	if readOnly && command != "TIME" {
+		s.effect.reads = append(s.effect.reads, call)
+	} else {
+		s.effect.writes, s.effect.context = append(s.effect.writes, call), peer.Ctx
 	}
 }
 
@@ -162,16 +164,25 @@ func (s *scripts) record(peer *server.Peer, command string, args []string, readO
 func (s *Server) applyEffect(effect scriptEffect) (reply string) {
 	s.Lock()
 	defer s.Unlock()
-	for _, write := range effect.writes {
-		var args []string
-		for _, arg := range write {
-			args = append(args, s.scripts.tokens.show(arg))
+	if s.observer.Load() != nil {
+		for _, read := range effect.reads {
+			s.notify(read[0], s.scripts.withTokens(read[1:]))
 		}
+	}
+	for _, write := range effect.writes {
 		peer := server.NewPeer(bufio.NewWriterSize(io.Discard, 16))
 		peer.Ctx = effect.context
-		s.Server().Dispatch(peer, args)
+		s.Server().Dispatch(peer, s.scripts.withTokens(write))
 	}
 	return s.scripts.tokens.show(effect.reply)
+}
+
+// withTokens replaces the placeholders in a command of an effect.
+func (s *scripts) withTokens(command []string) (args []string) {
+	for _, arg := range command {
+		args = append(args, s.tokens.show(arg))
+	}
+	return args
 }
 
 // dispatch executes a command with the interpreter on behalf of a client, and returns the reply in the

@@ -3,10 +3,7 @@ package appcheck
 import (
 	"maps"
 	"slices"
-	"strings"
 	"time"
-
-	"redislocklab/simulations/trace"
 )
 
 // Some choices make a difference only in few programs, and what comes later in a run decides that. An exploration
@@ -47,33 +44,30 @@ func (x *execution) note(f fact) {
 
 // learn adds the facts of a run, and reports whether one of them is new.
 func (e *exploration) learn(x *execution) bool {
-	x.noteTouchedKeys()
 	before := len(e.known)
 	maps.Copy(e.known, x.shown)
 	return len(e.known) > before
 }
 
-func (x *execution) noteTouchedKeys() {
-	for end, keys := range x.setupKeys {
-		for _, key := range keys {
-			label := x.recorder.labels.Argument(key)
-			if slices.ContainsFunc(x.recorder.trace, func(e trace.Event) bool { return mayTouch(e.Command, label) }) {
-				x.note(fact{kind: keyIsTouched, at: end})
-			}
-		}
+// watchSetupKeys is called before the first step. Only the server knows which keys a script uses.
+func (x *execution) watchSetupKeys() {
+	x.setupKeys = x.expiringKeys()
+	if len(x.setupKeys) > 0 {
+		x.server.Observe(x.noteTouchedKeys)
 	}
 }
 
-// mayTouch reports whether a command can depend on a key. A script may build the name from its first part.
-func mayTouch(c trace.Command, key string) bool {
-	switch c.Name {
-	case "keys", "scan", "dbsize", "randomkey":
-		return true
-	case "eval", "eval_ro":
-		first, _, _ := strings.Cut(key, ":")
-		if len(c.Args) > 0 && (strings.Contains(c.Args[0], "'"+first) || strings.Contains(c.Args[0], `"`+first)) {
-			return true
+// seeAllKeys are the commands that can depend on a key without naming it.
+var seeAllKeys = []string{"KEYS", "SCAN", "DBSIZE", "RANDOMKEY", "SORT", "SORT_RO"}
+
+func (x *execution) noteTouchedKeys(command string, args []string) {
+	if x.phase.Load() != running {
+		return
+	}
+	touches := func(key string) bool { return slices.Contains(seeAllKeys, command) || slices.Contains(args, key) }
+	for end, keys := range x.setupKeys {
+		if slices.ContainsFunc(keys, touches) {
+			x.note(fact{kind: keyIsTouched, at: end})
 		}
 	}
-	return slices.Contains(c.Args, key) || slices.ContainsFunc(c.Transaction, func(c trace.Command) bool { return mayTouch(c, key) })
 }

@@ -190,17 +190,25 @@ func TestOnlyTouchedKeysCostRuns(t *testing.T) {
 	for name, exists := range map[string]func(context.Context, *redis.Client) bool{
 		"argument": func(ctx context.Context, c *redis.Client) bool { return c.Exists(ctx, "cache:2").Val() == 1 },
 		"KEYS":     func(ctx context.Context, c *redis.Client) bool { return len(c.Keys(ctx, "*2").Val()) == 1 },
+		"suffix in a script": func(ctx context.Context, c *redis.Client) bool {
+			return c.Eval(ctx, "return redis.call('get', KEYS[1] .. ':2')", []string{"cache"}).Err() == nil
+		},
+		"parts in arguments": func(ctx context.Context, c *redis.Client) bool {
+			return redis.NewScript("return redis.call('get', table.concat(ARGV))").Run(ctx, c, nil, "ca", "che:2").Err() == nil
+		},
 		"script": func(ctx context.Context, c *redis.Client) bool {
 			return c.Eval(ctx, "return redis.call('get', 'cache:' .. 2)", nil).Err() == nil
 		},
 	} {
-		result := explore(t, withKeys(5, func(run *Run) {
-			processes(func(ctx context.Context, client *redis.Client) {
-				if !exists(ctx, client) {
-					run.Fail("expired")
-				}
-			})(run)
-		}), within(1, 0))
-		require.Equal(t, "t3A", result.Schedule, name)
+		for range 2 { // the second time, the effect of a script comes from the cache
+			result := explore(t, withKeys(5, func(run *Run) {
+				processes(func(ctx context.Context, client *redis.Client) {
+					if !exists(ctx, client) {
+						run.Fail("expired")
+					}
+				})(run)
+			}), within(1, 0))
+			require.Regexp(t, "^t3A+$", result.Schedule, name)
+		}
 	}
 }
