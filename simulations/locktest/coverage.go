@@ -18,6 +18,8 @@ const (
 	passes        = "all %s runs pass: %d processes, %s"
 	passesInPart  = "%s runs pass, among them all with %d processes, %s"
 	morePreempted = "not every run with more preemptions was tried, because the work limit was reached after %s steps; locktest.MaxSteps raises it"
+	fewerPauses   = "pauses until a deadline ends or another process wakes were tried only in part, because they take too much work; locktest.MaxSteps tries all of them, up to its limit"
+	manyWakeUps   = "a process woke up very often during a pause, as in polling; the pause was not tried up to each of these wake-ups"
 	faultsLeft    = "faults that were not tried (see locktest.Faults): %s"
 	cutOff        = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
 	noneCutOff    = "no goroutine was cut off"
@@ -26,12 +28,15 @@ const (
 	fewerFaults   = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
 	fewerExpiries = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
 	smallerTest   = "raise locktest.MaxSteps, or use fewer processes or steps"
-	progressLine  = "%s: %s runs so far; preemptions per run: %d"
+	progressLine  = "%s: %s runs so far, %d%% of the work limit; preemptions: %d"
 )
 
 // describePass says which runs were tried. The result covers its bounds.
 func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
 	runs := drawing.Thousands(result.Runs)
+	if !result.Stopped && result.FewerPauses {
+		return i18n.Sprintf(passesInPart, runs, result.Processes, bounds)
+	}
 	if !result.Stopped {
 		return i18n.Sprintf(passes, runs, result.Processes, bounds)
 	}
@@ -50,6 +55,12 @@ func describeOmissions(result appcheck.Result, bounds appcheck.Bounds) (text str
 	}
 	if len(untried) > 0 {
 		text = wrap(i18n.Sprintf(faultsLeft, strings.Join(untried, i18n.TextIn("enumeration", ", ")))) + "\n"
+	}
+	if result.FewerPauses {
+		text = wrap(i18n.Text(fewerPauses)) + "\n" + text
+	}
+	if result.SkipsWakeUps {
+		text += wrap(i18n.Text(manyWakeUps)) + "\n"
 	}
 	if result.CutOff {
 		return text + wrap(i18n.Sprintf(cutOff, trace.Seconds(result.FollowedFor)))
@@ -88,6 +99,7 @@ func newProgress(output io.Writer, test string) *progress { return &progress{out
 func (p *progress) show(soFar appcheck.Result) {
 	if time.Since(p.shown) >= progressInterval {
 		p.shown = time.Now()
-		fmt.Fprintln(p.output, i18n.Sprintf(progressLine, p.test, drawing.Thousands(soFar.Runs), soFar.Preemptions+1))
+		share := min(100, 100*soFar.Steps/soFar.WorkLimit)
+		fmt.Fprintln(p.output, i18n.Sprintf(progressLine, p.test, drawing.Thousands(soFar.Runs), share, soFar.Preemptions+1))
 	}
 }

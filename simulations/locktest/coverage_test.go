@@ -37,12 +37,14 @@ func TestWordsOfResults(t *testing.T) {
 	fmt.Fprintln(&out, describeNeeds(several, boundsOf(Faults(2))))
 
 	stoppedAfter := func(preemptions int) appcheck.Result {
-		return appcheck.Result{Runs: 20_000, Steps: 300_012, Processes: 3, Stopped: true, Preemptions: preemptions}
+		return appcheck.Result{Runs: 20_000, Steps: 300_012, WorkLimit: 1_500_000, Processes: 3, Stopped: true, Preemptions: preemptions}
 	}
 	noExpiry := appcheck.Result{Runs: 6, Processes: 2}
 	for _, text := range []string{
 		describePass(stoppedAfter(3), boundsOf()),
 		describePass(noExpiry, triedBounds(noExpiry, boundsOf(MaxPause(time.Second)))),
+		describePass(appcheck.Result{Runs: 9000, Processes: 2, FewerPauses: true}, boundsOf()),
+		describeOmissions(appcheck.Result{FewerPauses: true, SkipsWakeUps: true}, boundsOf()),
 		describeOmissions(appcheck.Result{}, boundsOf()),
 		describeOmissions(appcheck.Result{CutOff: true, FollowedFor: appcheck.FollowTime}, boundsOf(Faults(1))),
 		describeOmissions(appcheck.Result{}, boundsOf(Faults(1, Fault(faults.AllKinds)))),

@@ -29,6 +29,7 @@ func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.De
 
 // MaxPause sets how long a process can be paused at one step. MaxPause(time.Second) means that processes are slow, but
 // that no lease of ten seconds ends. By default, a pause lasts until a TTL or a deadline ends, or less than a second.
+// After a TTL or a deadline, it can go on for as long again, or for less than a second, or while another one runs.
 func MaxPause(d time.Duration) Option { return Option{func(s *settings) { s.MaxPause = d }} }
 
 // Fault is a kind of fault.
@@ -86,6 +87,7 @@ func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.Tim
 
 // MaxSteps limits the work: the steps of all runs together. Explore says when the test passes although they
 // are not enough. The default is 1,500,000 for the runs that it requires, and 300,000 once it has tried these.
+// If the required runs exceed 300,000 without MaxPause, the rest of the default goes to the pauses until a TTL ends.
 func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps, s.EnoughSteps = n, 0 }} }
 
 // Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE.

@@ -36,7 +36,8 @@ type Bounds struct {
 	TrustsSubscriptions bool // no process is overtaken just before it subscribes
 	EnoughSteps         int  // replaces MaxSteps once every required run was tried; 0: it does not
 
-	assertsAtOnce bool // of a replay, whose other bounds are lifted: see followsGoroutines
+	assertsAtOnce    bool // of a replay, whose other bounds are lifted: see followsGoroutines
+	ignoresDeadlines bool // no pause lasts until a deadline
 }
 
 // DefaultBounds returns the bounds of a test without options.

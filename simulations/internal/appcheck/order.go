@@ -1,6 +1,8 @@
 package appcheck
 
 import (
+	"strings"
+
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
 )
@@ -35,10 +37,25 @@ func (b Bounds) satisfiedBy(preemptions int) bool {
 	return b.Preemptions == Unlimited && preemptions >= requiredPreemptions
 }
 
-// hasDoneEnough reports whether only optional runs are left, and no work for them.
-func (e *exploration) hasDoneEnough() bool {
-	enough := e.bounds.EnoughSteps
-	return e.simplest == nil && enough > 0 && e.steps >= enough && e.bounds.satisfiedBy(e.result.Preemptions)
+// workLimit returns the limit, or Bounds.EnoughSteps if only optional runs are left.
+func (e *exploration) workLimit(limit int) int {
+	if e.simplest == nil && e.bounds.EnoughSteps > 0 && e.bounds.satisfiedBy(e.result.Preemptions) {
+		return min(limit, e.bounds.EnoughSteps)
+	}
+	return limit
+}
+
+// needsFewerPauses reports whether the required runs exceed Bounds.EnoughSteps, and the rest of the work is kept for
+// the pauses until a TTL ends. The other pauses multiply the runs of code that polls by up to ten. They are optional,
+// unless MaxPause asks for them.
+func (e *exploration) needsFewerPauses() bool {
+	b := e.bounds
+	exceeds := b.EnoughSteps > 0 && e.steps >= b.EnoughSteps && !b.satisfiedBy(e.result.Preemptions)
+	return exceeds && e.simplest == nil && e.hadOptionalPause && !e.result.FewerPauses && b.MaxPause == NoMaxPause
+}
+
+func (x *execution) hasOptionalPause() bool {
+	return x.delays > 0 || strings.ContainsAny(x.schedule(), schedule.Deadline+schedule.Hold)
 }
 
 // simplifyingWork returns for how many steps a simpler failure is searched after the first one. Without a limit on

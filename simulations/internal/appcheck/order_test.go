@@ -131,3 +131,24 @@ func TestOnlyRequiredRunsExceedEnoughSteps(t *testing.T) {
 		require.Len(t, orders([]int{4, 4}, -1, tried), result.Runs, asked)
 	}
 }
+
+func TestOnlyPausesUntilATTLEndsExceedEnoughSteps(t *testing.T) {
+	leases := func(ctx context.Context, client *redis.Client) {
+		client.SetNX(ctx, "lock", 1, ttl)
+		time.Sleep(time.Millisecond)
+		client.Del(ctx, "lock")
+	}
+	program, bounds := processes(leases, leases), within(1, 0)
+	all := explore(t, program, bounds)
+	bounds.Delays = 0
+	required := explore(t, program, bounds)
+
+	bounds = within(1, 0)
+	bounds.EnoughSteps, bounds.MaxSteps = required.Steps/2, all.Steps-1
+	result := explore(t, program, bounds)
+	require.True(t, result.FewerPauses)
+	require.Equal(t, required.Runs, result.Runs)
+
+	bounds.MaxPause, bounds.MaxSteps = time.Hour, DefaultBounds().MaxSteps
+	require.False(t, explore(t, program, bounds).FewerPauses)
+}

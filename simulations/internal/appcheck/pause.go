@@ -19,30 +19,15 @@ import (
 type Pause struct {
 	Process string
 	Length  time.Duration
-	Until   PauseEnd // the last in the list of constants, if the pause has outlasted several
-	AtStart bool     // the process has not begun: it only starts later
+	AtStart bool // the process has not begun: it only starts later
 }
-
-// PauseEnd is what a pause waits for.
-type PauseEnd int
-
-const (
-	UntilWakeUp   PauseEnd = iota // of another process
-	UntilDeadline                 // of a context
-	UntilExpiry                   // of a key
-)
 
 // NoMaxPause is Bounds.MaxPause without the option: a pause lasts until a TTL or a deadline ends, or less than a second.
 const NoMaxPause time.Duration = math.MaxInt64
 
 const (
 	shortPause  = time.Second - time.Nanosecond
-	longestWait = time.Hour // for another process
-
-	// A process that polls can wake up any number of times. A pause can end at each of its first wake-ups. After these,
-	// it lasts as long as the polling does.
-	singleWakeUps = 10
-	maxWakeUps    = 200
+	longestWait = 50 * 365 * 24 * time.Hour // keeps the clock from overflowing
 
 	// Pauses of both kinds in one run multiply the runs about as much as this number of preemptions, and count as that.
 	bothKinds = 2
@@ -50,11 +35,11 @@ const (
 
 // pausing is what an execution knows about its pauses.
 type pausing struct {
-	delays    int  // pauses that have begun with "w"
-	long      bool // the last pause has begun with "t" or "d"
-	wakeUpsIn int  // steps "w" since the last pause has begun
-	polled    bool // the last step of a process was a poll
-	outlasted bool // a pause that has begun with "w" was prolonged after a poll
+	delays    int           // pauses that have begun with "w"
+	long      bool          // the last pause has begun with "t", "d" or "p"
+	longUntil time.Duration // how long "w" can prolong that pause without MaxPause, if no TTL or deadline ends later
+	holding
+	outlasting
 	deadlines []deadline
 	setupKeys map[time.Duration][]string // expiringKeys before the first step
 }
@@ -80,14 +65,14 @@ func (x *execution) pauseChoice(step string, preemptions int) []search.Choice {
 
 // expiryChoices returns the pauses until a TTL or a deadline ends.
 func (x *execution) expiryChoices() (choices []search.Choice) {
-	if x.expiries >= x.bounds.Expiries || x.outlasted { // each further poll would repeat all expiries
+	if x.expiries >= x.bounds.Expiries || x.holds() {
 		return nil
 	}
 	limit := x.pauseLimit(x.bounds.MaxPause)
 	if x.replays() {
 		limit = NoMaxPause
 	}
-	preemptions := preemptionsOf(x.expiries, x.delays)
+	preemptions := x.preemptionsOfExpiry()
 	all, thatMatter := x.expiryTimes()
 	for nth, end := range all {
 		if end <= limit && slices.Contains(thatMatter, end) {
@@ -95,11 +80,20 @@ func (x *execution) expiryChoices() (choices []search.Choice) {
 		}
 	}
 	for nth, end := range x.deadlineTimes() {
-		if end <= limit && (x.replays() || !slices.Contains(thatMatter, end)) {
+		if end <= limit && !x.bounds.ignoresDeadlines && (x.replays() || !slices.Contains(thatMatter, end)) {
 			choices = append(choices, x.pauseChoice(schedule.Step(schedule.Deadline, nth), preemptions)...)
 		}
 	}
-	return choices
+	return append(choices, x.holdChoices(thatMatter)...)
+}
+
+// preemptionsOfExpiry returns what a pause until a TTL or a deadline ends adds to the preemptions of the run.
+func (x *execution) preemptionsOfExpiry() int {
+	n := preemptionsOf(x.expiries, x.delays)
+	if x.amidPolls { // each further poll repeats all expiries
+		n++
+	}
+	return n
 }
 
 // waitChoices returns the step "w", if it is possible.
@@ -108,36 +102,16 @@ func (x *execution) waitChoices() []search.Choice {
 		return p.sleeps() || !p.Dead() && !p.canStep() && x.knows(fact{kind: worksInBackground, process: p.Index})
 	}
 	switch {
-	case !slices.ContainsFunc(x.processes, maySleep):
+	case x.holds() || !slices.ContainsFunc(x.processes, maySleep):
 	case x.inPause():
-		if x.wakeUpsIn < singleWakeUps || x.mayOutlastPolling() {
+		if x.mayProlong() {
 			return []search.Choice{choice(schedule.Wait, 0)}
 		}
+		x.skipsWakeUps = true
 	case x.delays < x.bounds.Delays:
 		return x.pauseChoice(schedule.Wait, preemptionsOf(x.delays, x.expiries))
 	}
 	return nil
-}
-
-// mayOutlastPolling reports whether a pause can go on after singleWakeUps. After an expiry, only MaxPause asks for that.
-func (x *execution) mayOutlastPolling() bool {
-	wanted := !x.long || x.bounds.MaxPause != NoMaxPause || x.replays()
-	return wanted && x.wakeUpsIn < maxWakeUps && slices.ContainsFunc(x.processes, (*process).sleeps)
-}
-
-// stepWhilePolling returns the only next step if a pause outlasts the polling of other processes; otherwise "".
-func (x *execution) stepWhilePolling() string {
-	if x.wakeUpsIn <= singleWakeUps || x.wakeUpsIn >= maxWakeUps {
-		return ""
-	}
-	if x.polled && x.inPause() && slices.ContainsFunc(x.processes, (*process).sleeps) {
-		return schedule.Wait
-	}
-	next := slices.IndexFunc(x.processes, (*process).isOnTime)
-	if next >= 0 && x.processes[next].isPolling() && slices.ContainsFunc(x.processes, (*process).isPaused) {
-		return x.processes[next].Name
-	}
-	return ""
 }
 
 func (p *process) sleeps() bool   { return !p.Dead() && p.InCall() && !p.canStep() }
@@ -159,19 +133,26 @@ func (x *execution) pauseLimit(d time.Duration) time.Duration {
 }
 
 // pauseUntil holds back all steps until a TTL or a deadline has ended.
-func (x *execution) pauseUntil(end time.Duration, until PauseEnd) {
-	x.preemptions += preemptionsOf(x.expiries, x.delays)
+func (x *execution) pauseUntil(end time.Duration) { x.pauseAllUntil(x.beginExpiry(end)) }
+
+// beginExpiry counts a pause until a TTL or a deadline ends, and returns when the pause ends.
+func (x *execution) beginExpiry(end time.Duration) time.Duration {
+	x.preemptions += x.preemptionsOfExpiry()
 	x.expiries++
-	x.long, x.wakeUpsIn = true, 0
+	x.long, x.wakeUpsIn, x.amidPolls = true, 0, false
+	x.longUntil = end + max(shortPause, min(end-x.runtime.Now(), longestWait))
 	limit := x.pauseLimit(x.bounds.MaxPause)
 	if limit < end { // in a replay
 		limit = NoMaxPause
 	}
-	end = min(end+time.Millisecond, limit) // a real server still has the key in its last millisecond
+	return min(end+time.Millisecond, limit) // a real server still has the key in its last millisecond
+}
+
+func (x *execution) pauseAllUntil(end time.Duration) {
 	began := x.runtime.Now()
 	for x.runtime.Now() < end {
 		x.beginPauses()
-		x.sleepInPause(end, until)
+		x.sleepInPause(end)
 	}
 	x.cancelOutdated(began)
 	for _, p := range x.processes {
@@ -188,7 +169,7 @@ func (x *execution) pauseUntilWakeUp() {
 		x.long, x.wakeUpsIn = false, 0
 	}
 	x.wakeUpsIn++
-	x.outlasted = x.outlasted || !x.long && x.polled && x.wakeUpsIn > 1
+	x.amidPolls = x.amidPolls || !x.long && !x.progressed && x.wakeUpsIn > 1
 	x.beginPauses()
 	began, unfinished, end := x.runtime.Now(), len(x.unfinished()), x.wakeUpLimit()
 	for !slices.ContainsFunc(x.processes, (*process).isOnTime) && len(x.unfinished()) == unfinished {
@@ -196,9 +177,11 @@ func (x *execution) pauseUntilWakeUp() {
 			x.redundant = true
 			return
 		}
-		x.sleepInPause(end, UntilWakeUp)
+		x.sleepInPause(end)
 	}
 	x.cancelOutdated(began)
+	x.progressed = len(x.unfinished()) < unfinished
+	x.noteEndOfPolls()
 }
 
 // wakeUpLimit returns until when "w" can wait.
@@ -207,6 +190,9 @@ func (x *execution) wakeUpLimit() time.Duration {
 	switch {
 	case x.replays():
 		return end
+	case x.long && x.bounds.MaxPause == NoMaxPause:
+		_, expiries := x.expiryTimes()
+		return min(end, slices.Max(slices.Concat(expiries, x.deadlineTimes(), []time.Duration{x.longUntil})))
 	case x.long:
 		return min(end, x.pauseLimit(x.bounds.MaxPause))
 	}
@@ -238,13 +224,13 @@ func (x *execution) beginPauses() {
 }
 
 // sleepInPause is sleep, and adds its time to the pauses.
-func (x *execution) sleepInPause(then time.Duration, until PauseEnd) {
+func (x *execution) sleepInPause(then time.Duration) {
 	x.sleep(then)
 	for _, p := range x.processes {
 		if p.pause != nil {
 			pause, event := &x.pauses[p.pause.nth], &x.recorder.trace[p.pause.event]
 			event.Lasts = x.runtime.Now() - event.At
-			pause.Length, pause.Until = event.Lasts, max(pause.Until, until)
+			pause.Length = event.Lasts
 		}
 	}
 }

@@ -136,7 +136,7 @@ func (p *process) beforeSubscribe() {
 // rareSteps counts the variants and the pauses until a deadline, which an example of a run should not need to explain.
 func (x *execution) rareSteps() (n int) {
 	for _, step := range x.taken {
-		if strings.ContainsAny(step, schedule.Unsent+schedule.BeforeSubscribe+schedule.OnlyBegin+schedule.Deadline) {
+		if strings.ContainsAny(step, schedule.Unsent+schedule.BeforeSubscribe+schedule.OnlyBegin+schedule.Deadline+schedule.Hold) {
 			n++
 		}
 	}

@@ -29,7 +29,7 @@ func TestParseStepReadsWhatStepWrites(t *testing.T) {
 }
 
 func TestEachLetterHasOneMeaning(t *testing.T) {
-	letters := allFaultLetters + variantLetters + Tick + Deadline + Wait + Failover + Arrival
+	letters := allFaultLetters + variantLetters + Tick + Deadline + Hold + Wait + Failover + Arrival
 	for _, f := range faults.InApplications {
 		require.Regexp(t, `^[a-z]$`, f.Letter)
 		require.Equal(t, 1, strings.Count(letters, f.Letter), f.Letter)
@@ -45,7 +45,7 @@ func TestVariantIsNoFault(t *testing.T) {
 		require.Equal(t, []string{step, "d2"}, Split(step+"d2"))
 		require.False(t, Disturbed(step))
 	}
-	for _, step := range []string{"Ac", Tick, Deadline, Wait, Failover} {
+	for _, step := range []string{"Ac", Tick, Deadline, Hold, Wait, Failover} {
 		require.True(t, Disturbed("A"+step), step)
 	}
 }
