@@ -125,7 +125,11 @@ func situationLine(e workshop.Exercise, f userlock.Finding) string {
 
 // handlerRemarks says what the situations of an exercise leave out.
 func (*Lab) handlerRemarks(e workshop.Exercise, _ userlock.Judged) string {
-	if shop, _ := shopcheck.ExerciseIn(e.Folder); shop.Guarded {
+	shop, _ := shopcheck.ExerciseIn(e.Folder)
+	if shop.Own != nil {
+		return i18n.Lookup(shop.Own.Untried) + "\n\n"
+	}
+	if shop.Guarded {
 		return i18n.Text("Not tried: a failover of Redis, and errors of the database.") + "\n\n"
 	}
 	all := shopcheck.Exercises()

@@ -10,7 +10,7 @@ import (
 )
 
 // JudgeHandler is Judge for an exercise of the ticket shop. Only the program that package foreign builds calls it. Each
-// element of processes initializes the package of one process, and returns its function Buy.
+// element of processes initializes the package of one process, and returns the function that the exercise asks for.
 func JudgeHandler(t *testing.T, processes []func() any) {
 	s := &session{t: t}
 	if !s.begin() {

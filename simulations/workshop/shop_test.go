@@ -95,7 +95,7 @@ func TestShopAnswers(t *testing.T) {
 func TestShopTasksStateWhatIsChecked(t *testing.T) {
 	for _, e := range All() {
 		shop, found := shopcheck.ExerciseIn(e.Folder)
-		if !found {
+		if !found || shop.Own != nil {
 			continue
 		}
 		text, err := e.Task(root)

@@ -34,6 +34,7 @@ type Handler struct {
 	Source       string                // its function, from the root of the repository: "simulations/shop/shop.go:Sell"
 	New          func(process int) Buy // is called once for each process of a run, from 0
 	StockInRedis bool                  // at shop.StockKey
+	Start        func(process int) any // replaces New for an Application
 }
 
 // Request is an order that a process of its own handles.
@@ -54,6 +55,10 @@ type Situation struct {
 	MinTickets int           // so many tickets must be stored
 	Outage     time.Duration // all commands of Redis fail until then
 	Bounds     appcheck.Bounds
+
+	// Run is one run of an Application, whose situations have only a name, a title and bounds besides. It calls start once
+	// for each of at most four processes, and gets the reader's function.
+	Run func(run *appcheck.Run, start func(process int) any)
 }
 
 // Explore runs a handler with every schedule of a situation. If no run fails, the result has the trace and the schedule
@@ -111,6 +116,9 @@ func withoutLockDetails(tr trace.Trace) trace.Trace {
 }
 
 func (s Situation) program(h Handler) appcheck.Program {
+	if s.Run != nil {
+		return func(run *appcheck.Run) { s.Run(run, h.Start) }
+	}
 	return func(run *appcheck.Run) {
 		db := &database{row: stockRow{stock: s.Stock}, uniqueKey: s.UniqueKey, locks: map[string]*transaction{}}
 		if h.StockInRedis {

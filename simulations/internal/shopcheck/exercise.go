@@ -27,22 +27,54 @@ type Exercise struct {
 	OnePerBuyer bool        // a buyer can click twice
 	Guarded     bool        // the database has conditional writes and a unique key, and a lease can end during a sale
 	Extra       []Situation // for the near misses of this exercise
+
+	Own *Application // replaces the sale of tickets, and the three fields above; nil: the exercise is about Buy
 }
 
-// Handler returns the reader's handler. start initializes the package of a process, and returns its function Buy. The
+// Application is the subject of an exercise that does not sell tickets.
+type Application struct {
+	Function   string                  // that the reader corrects: "Pay"
+	Parameters string                  // of that function, for a reader: "context.Context, *redis.Client"
+	Accepts    func(function any) bool // see HasType
+	Situations []Situation             // each has Run
+	Untried    string                  // a sentence on what the situations leave out; i18n.Lookup translates it
+}
+
+// HasType reports whether a function has the type F, which must be an alias.
+func HasType[F any](function any) bool {
+	_, ok := function.(F)
+	return ok
+}
+
+// Function returns the name of the function that the reader corrects.
+func (e Exercise) Function() string {
+	if e.Own != nil {
+		return e.Own.Function
+	}
+	return "Buy"
+}
+
+// Handler returns the reader's handler. start initializes the package of a process, and returns its Function. The
 // error says which type that must have.
 func (e Exercise) Handler(start func(process int) any) (Handler, error) {
-	if e.Guarded {
+	switch {
+	case e.Own != nil && !e.Own.Accepts(start(0)):
+		return Handler{}, i18n.Errorf(wrongFunction, e.Own.Function, e.Own.Parameters)
+	case e.Own != nil:
+		return Handler{Start: start}, nil
+	case e.Guarded:
 		return handlerOf(start, "shop.GuardedDB", func(buy buyOn[shop.GuardedDB]) Buy { return buy })
 	}
 	return handlerOf(start, "shop.DB", OnPlain)
 }
 
+const wrongFunction = "the exercise needs func %s(%s) error"
+
 type buyOn[DB any] = func(context.Context, *redis.Client, DB, shop.Order) error
 
 func handlerOf[F any](start func(process int) any, database string, adapt func(F) Buy) (Handler, error) {
 	if _, ok := start(0).(F); !ok {
-		return Handler{}, i18n.Errorf("the exercise needs func Buy(context.Context, *redis.Client, %s, shop.Order) error", database)
+		return Handler{}, i18n.Errorf(wrongFunction, "Buy", "context.Context, *redis.Client, "+database+", shop.Order")
 	}
 	return Handler{New: func(process int) Buy { return adapt(start(process).(F)) }}, nil
 }

@@ -31,7 +31,7 @@ func TestAnswersWithFiftyBuyers(t *testing.T) {
 	})
 }
 
-// buyOf has the function Buy of each exercise, by its number. It is nil unless rebuild has added the exercises.
+// buyOf has the function of each exercise, by its number. It is nil unless rebuild has added the exercises.
 var buyOf map[int]any
 
 // forEachExercise calls test with the version of each handler that has this suffix.
@@ -42,6 +42,9 @@ func forEachExercise(t *testing.T, suffix string, test func(*pgtest.Server, shop
 	}
 	pg := pgtest.Start(t)
 	for _, e := range shopcheck.Exercises() {
+		if e.Own != nil { // it has tests of its own
+			continue
+		}
 		h, err := e.Handler(func(int) any { return buyOf[e.Number] })
 		require.NoError(t, err)
 		h.Name = fmt.Sprint("exercise", e.Number)
@@ -63,7 +66,8 @@ func rebuild(t *testing.T, suffix string) {
 		file := filepath.Join("../../..", e.Folder, e.File())
 		replace[file] = file + suffix
 		imports += fmt.Sprintf("import exercise%d %q\n", e.Number, "redislocklab/"+e.Folder)
-		entries += fmt.Sprintf("%d: exercise%[1]d.Buy, ", e.Number)
+		exercise, _ := shopcheck.ExerciseIn(e.Folder)
+		entries += fmt.Sprintf("%d: exercise%[1]d.%s, ", e.Number, exercise.Function())
 	}
 	code := fmt.Sprintf("package postgres\n%sfunc init() { buyOf = map[int]any{%s} }\n", imports, entries)
 	require.NoError(t, os.WriteFile(source, []byte(code), 0o644))
