@@ -12,22 +12,38 @@ import (
 	"redislocklab/simulations/stacktrace"
 )
 
-// checkOwner refuses a command that a process sends with the client of another one, or of an earlier run. It would
-// suffer the pauses and the crash of the owner.
-func (x *execution) checkOwner(ctx context.Context, owner *sim.Process) {
-	sender, known := ctx.Value(processKey{}).(*process)
+// callerOf returns the process that uses a client of the owner. That is another one if the client is in a package
+// variable. It refuses the client of an earlier run.
+func (x *execution) callerOf(ctx context.Context, owner *sim.Process) *sim.Process {
+	caller, known := ctx.Value(processKey{}).(*process)
 	switch {
-	case known && sender.Process == owner:
-		return
+	case known && caller.Process == owner:
+		return owner
 	case x.phase.Load() == running && len(x.processes) > 1:
-		sender = cmp.Or(x.processOrParent(), sender) // a context can pass from one process to another
+		caller = cmp.Or(x.processOrParent(), caller) // a context can pass from one process to another
 	case x.phase.Load() == closing:
 		if current, found := executions.Load(stacktrace.CurrentBubble()); found && current != x {
 			current.(*execution).refuse(i18n.Errorf(sharedClient, currentLine()))
 		}
 	}
-	if sender != nil && sender.Process != owner && sender.x.phase.Load() == running {
-		sender.x.refuse(i18n.Errorf(sharedClient, currentLine()))
+	switch {
+	case caller == nil || caller.Process == owner || caller.x.phase.Load() != running:
+		return owner
+	case caller.x != x:
+		caller.x.refuse(i18n.Errorf(sharedClient, currentLine()))
+		return owner
+	}
+	if x.sharedAt.Load() == nil {
+		x.sharedAt.Store(new(currentLine()))
+	}
+	return caller.Process
+}
+
+// checkSharedClient refuses a crash if processes share a client. It would close the connections of the wrong process.
+func (x *execution) checkSharedClient() {
+	line := x.sharedAt.Load()
+	if line != nil && slices.ContainsFunc(x.processes, func(p *process) bool { return p.Dead() }) {
+		x.refuse(i18n.Errorf(sharedClient, *line))
 	}
 }
 

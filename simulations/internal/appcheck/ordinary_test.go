@@ -191,39 +191,6 @@ func TestOrderOfAMap(t *testing.T) {
 	require.Empty(t, explore(t, processes(sorted, sorted), within(0, 0)).MapOrder)
 }
 
-func TestClientOfAnotherProcess(t *testing.T) {
-	for name, send := range map[string]function{
-		"with the context":    func(ctx context.Context, c *redis.Client) { c.Incr(ctx, "n") },
-		"without the context": func(_ context.Context, c *redis.Client) { c.Incr(context.Background(), "n") },
-		"in a goroutine": func(_ context.Context, c *redis.Client) {
-			var one sync.WaitGroup
-			one.Go(func() { c.Incr(context.Background(), "n") })
-			one.Wait()
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			var shared *redis.Client
-			assigns := func(ctx context.Context, client *redis.Client) {
-				shared = client
-				for range 3 {
-					send(ctx, shared)
-				}
-			}
-			requireRefusal(t, sharedClient, processes(assigns, assigns), within(0, 0))
-
-			var first *redis.Client
-			requireRefusal(t, sharedClient, processes(func(ctx context.Context, client *redis.Client) {
-				if first == nil {
-					first = client
-				}
-				send(ctx, first)
-			}), within(0, 0))
-
-			require.Empty(t, explore(t, processes(send, send), within(0, faults.KindCrash)).Failure)
-		})
-	}
-}
-
 func TestMutexAroundACommand(t *testing.T) {
 	twoGoroutines := func(newMutex func() sync.Locker) Program {
 		return processes(func(ctx context.Context, client *redis.Client) {

@@ -99,8 +99,8 @@ type subscribeHook struct{ p *process }
 
 func (h subscribeHook) DialHook(next redis.DialHook) redis.DialHook {
 	return func(ctx context.Context, network, addr string) (net.Conn, error) {
-		if h.p.x.phase.Load() == running && inSubscribe() {
-			h.p.beforeSubscribe()
+		if x := h.p.x; x.phase.Load() == running && inSubscribe() {
+			x.processes[x.callerOf(ctx, h.p.Process).Index].beforeSubscribe()
 		}
 		return next(ctx, network, addr)
 	}

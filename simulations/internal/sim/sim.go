@@ -53,8 +53,9 @@ type Config struct {
 	// step calls it.
 	Rank func(*Step) []uint64
 
-	// BeforeCommand, if set, is called by each goroutine that sends a command with a client of the process.
-	BeforeCommand func(context.Context, *Process)
+	// Caller, if set, is called by each goroutine that sends a command with a client of the owner. It returns the
+	// process whose step the command is.
+	Caller func(ctx context.Context, owner *Process) *Process
 }
 
 // Runtime is one run.
