@@ -2,6 +2,7 @@ package appcheck
 
 import (
 	"runtime/metrics"
+	"slices"
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
@@ -65,27 +66,58 @@ func (e *exploration) excuseDelay(x *execution) error {
 	}
 	x.failure += i18n.Sprintf(assertedLate, trace.Seconds(delay)) + "\n"
 
-	steps := x.taken[:x.returnSteps]
-	atOnce, err := e.executeOnce(plan{steps: steps})
+	atOnce, err := e.executeOnce(plan{steps: x.taken[:x.returnSteps]})
 	if err != nil || atOnce.diverged || atOnce.failure != "" {
 		return err
 	}
-	idle, err := e.executeOnce(plan{steps: steps, control: e.idleFor(delay)})
-	if err == nil && !idle.diverged && idle.failure != "" {
+	excused, err := e.failsByWaiting(x)
+	if excused {
 		x.failure = ""
 		x.cutOffAfter(0)
 	}
 	return err
 }
 
-// idleFor returns a plan.control that lets time pass, in which goroutines have no effect.
-func (e *exploration) idleFor(d time.Duration) func(*execution) {
-	if e.inspects { // a goroutine needs no step for its effect, so only the keys grow older
-		return func(x *execution) { x.server.JumpClock(d) }
+// failsByWaiting reports whether the assertions of a run also fail if time passes, and its goroutines take no step.
+// These still wake up, and can have an effect before their step. So the assertions must fail just before that, too.
+func (e *exploration) failsByWaiting(x *execution) (bool, error) {
+	failsAfter := func(sleep, aging time.Duration) (bool, error) {
+		idle, err := e.executeOnce(plan{steps: x.taken[:x.returnSteps], control: idleFor(sleep, aging)})
+		return err == nil && !idle.diverged && idle.failure != "", err
 	}
+	if e.inspects { // a goroutine can wake up unseen, so only the keys grow older
+		return failsAfter(0, x.assertedAt-x.returnedAt)
+	}
+	for _, d := range x.eventsAfterReturn() {
+		fails, err := failsAfter(d, 0)
+		if err != nil {
+			return false, err
+		}
+		if fails {
+			return failsAfter(d-time.Nanosecond, time.Nanosecond)
+		}
+	}
+	return false, nil
+}
+
+// eventsAfterReturn returns how long after the last process something has happened, in order, up to the assertions.
+func (x *execution) eventsAfterReturn() []time.Duration {
+	delays := []time.Duration{x.assertedAt - x.returnedAt}
+	for _, event := range x.recorder.trace {
+		if event.At > x.returnedAt {
+			delays = append(delays, event.At-x.returnedAt)
+		}
+	}
+	slices.Sort(delays)
+	return slices.Compact(delays)
+}
+
+// idleFor returns a plan.control that sleeps without taking a step, and then lets only the keys grow older.
+func idleFor(sleep, aging time.Duration) func(*execution) {
 	return func(x *execution) {
-		for end := x.returnedAt + d; x.runtime.Now() < end; {
+		for end := x.returnedAt + sleep; x.runtime.Now() < end; {
 			x.sleep(end)
 		}
+		x.server.JumpClock(aging)
 	}
 }

@@ -162,6 +162,7 @@ func TestWaitingForAGoroutineBreaksNoAssertion(t *testing.T) {
 	}{
 		"key":          {900 * time.Millisecond, reads, exists, false},
 		"TTL":          {time.Millisecond, reads, hasTTL, false},
+		"same instant": {lease, reads, exists, false},
 		"elapsed time": {time.Millisecond, reads, isFast, false},
 		"no step":      {time.Millisecond, func(context.Context, *redis.Client) {}, exists, false},
 		"damage":       {time.Millisecond, deletes, exists, true},
@@ -181,6 +182,34 @@ func TestWaitingForAGoroutineBreaksNoAssertion(t *testing.T) {
 			fails := c.fails && expiries > 0
 			require.Equal(t, fails, result.Failure != "", "%s\n%s", name, timeline(result))
 			require.True(t, fails || result.CutOff && result.FollowedFor == 0, name)
+		}
+	}
+}
+
+func TestEffectOfAGoroutineIsNotBlamedOnTheWaiting(t *testing.T) {
+	for name, work := range map[string]func(ctx context.Context, client *redis.Client, damaged *bool){
+		"before a step": func(ctx context.Context, _ *redis.Client, damaged *bool) { *damaged = true; Step(ctx, "work") },
+		"after a step":  func(ctx context.Context, _ *redis.Client, damaged *bool) { Step(ctx, "work"); *damaged = true },
+		"error of a command that is not sent": func(ctx context.Context, client *redis.Client, damaged *bool) {
+			ctx, cancel := context.WithCancel(ctx)
+			cancel()
+			*damaged = client.Del(ctx, "key").Err() != nil
+		},
+	} {
+		for rounds := 1; rounds <= 2; rounds++ {
+			result := explore(t, func(run *Run) {
+				damaged := false
+				processes(inBackground(func(ctx context.Context, client *redis.Client) {
+					for range rounds {
+						time.Sleep(10 * time.Millisecond)
+						work(ctx, client, &damaged)
+					}
+				}))(run)
+				if damaged {
+					run.Fail("damaged")
+				}
+			}, DefaultBounds())
+			require.NotEmpty(t, result.Failure, "%s, %d rounds", name, rounds)
 		}
 	}
 }
