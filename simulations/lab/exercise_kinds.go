@@ -130,7 +130,7 @@ func (*Lab) handlerRemarks(e workshop.Exercise, _ userlock.Judged) string {
 		return i18n.Lookup(shop.Own.Untried) + "\n\n"
 	}
 	if shop.Guarded {
-		return i18n.Text("Not tried: a failover of Redis, and errors of the database.") + "\n\n"
+		return i18n.Text("Not tried: a failover of Redis, and errors of the database before a commit.") + "\n\n"
 	}
 	all := shopcheck.Exercises()
 	first := slices.IndexFunc(all, func(e shopcheck.Exercise) bool { return e.Guarded })

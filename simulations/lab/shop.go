@@ -36,7 +36,7 @@ func (l *Lab) shop(args arguments) error {
 	return l.print(markdown.Fence("text", cellHeading(h, s, result)) +
 		"\n" + explanation + "\n\n" + markdown.Fence("text", shopcheck.Timeline(result)) +
 		remarks(s, result) +
-		"\n" + i18n.Sprintf("Tried: two buyers, %s.", s.Bounds) +
+		"\n" + i18n.Sprintf("Tried: two buyers, %s.", s.BoundsFor(h)) +
 		"\n\n" + i18n.Sprintf("The handler is %s in %s.", function, l.path(file)) + "\n")
 }
 

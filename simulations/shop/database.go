@@ -20,7 +20,8 @@ type Tx interface {
 // DB is the database of the shop. Outside of a transaction, each write is committed at once.
 type DB interface {
 	Tx
-	// Transaction calls work. It then commits, or rolls back if work has returned an error.
+	// Transaction calls work. It then commits, or rolls back if work has returned an error. A commit that returns
+	// an error may still take effect, even later. The end of ctx causes such an error, unless you use Transact.
 	Transaction(ctx context.Context, work func(tx Tx) error) error
 }
 
@@ -45,6 +46,6 @@ type GuardedTx interface {
 // GuardedDB is DB with the methods of GuardedTx.
 type GuardedDB interface {
 	GuardedTx
-	// Transaction calls work. It then commits, or rolls back if work has returned an error.
+	// Transaction is like that of DB.
 	Transaction(ctx context.Context, work func(tx GuardedTx) error) error
 }

@@ -14,14 +14,16 @@ import (
 // ttl is the lease of every lock of the shop.
 const ttl = 10 * time.Second
 
-// SellWithMutex excludes the other goroutines of its process, but no other process.
+// SellWithMutex excludes the other goroutines of its process, but no other process. It is correct while only one
+// process sells, and each commit gets a reply. The end of ctx cannot stop the wait for a mutex.
 func SellWithMutex(ctx context.Context, mu *sync.Mutex, db DB, order Order) error {
 	mu.Lock()
 	defer mu.Unlock()
 	return Sell(ctx, db, order)
 }
 
-// SellWithLock uses the lock of stage 3. It is correct while the sale ends within the lease.
+// SellWithLock uses the lock of stage 3. It is correct while the sale ends
+// within the lease, Redis keeps the lock, and the commit gets a reply.
 func SellWithLock(ctx context.Context, client *redis.Client, db DB, order Order) error {
 	lock := lua.New(client, "stock")
 	taken, err := lock.TryLock(ctx, ttl)
@@ -31,12 +33,13 @@ func SellWithLock(ctx context.Context, client *redis.Client, db DB, order Order)
 	if !taken {
 		return ErrBusy
 	}
+	// An error of Unlock cannot undo the sale, and the lease ends anyway.
 	defer lock.Unlock(context.WithoutCancel(ctx))
 	return Sell(ctx, db, order)
 }
 
 // SellWithWatchdog uses the lock of stage 5. It is correct while the
-// watchdog keeps the lease.
+// watchdog keeps the lease, and the commit gets a reply.
 func SellWithWatchdog(
 	ctx context.Context, client *redis.Client, db DB, order Order,
 ) error {
@@ -44,6 +47,12 @@ func SellWithWatchdog(
 	if err := lock.Lock(ctx, ttl); err != nil {
 		return err
 	}
+	// An error of Unlock cannot undo the sale, and the lease ends anyway.
 	defer lock.Unlock(ctx)
-	return Sell(lock.Context(), db, order)
+
+	// Stop when the request ends, and also when the lock is lost.
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	context.AfterFunc(lock.Context(), cancel)
+	return Sell(ctx, db, order)
 }

@@ -1,5 +1,5 @@
 // Package shop is a ticket shop that shows what a lock is for, and what it cannot do. Start with Sell in this file.
-// database.go lists the queries. The handlers in locked.go rely on a lock, and those in guarded.go on the store.
+// database.go lists the queries. The handlers rely on a lock in locked.go, on SQL in guarded.go, and on Lua in script.go.
 package shop
 
 import (
@@ -24,7 +24,7 @@ var (
 // process sells: the transaction makes the two writes atomic, but another
 // process can read the same stock.
 func Sell(ctx context.Context, db DB, order Order) error {
-	return db.Transaction(ctx, func(tx Tx) error {
+	return Transact(ctx, db, func(tx Tx) error {
 		stock, err := tx.Stock(ctx)
 		if err != nil {
 			return err

@@ -62,10 +62,10 @@ func InLock(stack []stacktrace.Frame) (at stacktrace.Frame, found bool) {
 }
 
 // IsApplication reports whether a frame is in a test, in the module under test, or in the shop. While an application is
-// checked, the locks of the lab count as libraries.
+// checked, the locks of the lab count as libraries, and so does shop.Transact, whose caller tells more about a commit.
 func IsApplication(f stacktrace.Frame) bool {
 	if inTest(f) || strings.Contains(f.File, shopFolder) {
-		return true
+		return !strings.HasSuffix(f.File, shopFolder+"transact.go")
 	}
 	module := mainModule()
 	return module != labModule && within(f, module+"/", module+".", module+"_test.") // an inlined closure is named after its caller

@@ -1,6 +1,6 @@
 // Package shopcheck runs handlers of the ticket shop on a model of its database, and checks the data. Start with
 // check.go. damage.go says what right data is, database.go and queries.go are the model, and table.go lists the
-// handlers and situations of the lesson's table. exercise.go checks the handler of an exercise.
+// handlers and situations of the lesson's table, and cell.go marks its cells. exercise.go checks the handler of an exercise.
 package shopcheck
 
 import (
@@ -17,6 +17,7 @@ import (
 	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/shop"
@@ -59,12 +60,15 @@ type Situation struct {
 	// Run is one run of an Application, whose situations have only a name, a title and bounds besides. It calls start once
 	// for each of at most four processes, and gets the reader's function.
 	Run func(run *appcheck.Run, start func(process int) any)
+
+	resends bool          // see BoundsFor
+	observe func(Outcome) // gets the data after each run; nil: nothing does
 }
 
 // Explore runs a handler with every schedule of a situation. If no run fails, the result has the trace and the schedule
 // of one that passes. The error says why there is no verdict.
 func Explore(t *testing.T, h Handler, s Situation) (appcheck.Result, error) {
-	result, err := appcheck.Explore(t, s.program(h), s.Bounds)
+	result, err := appcheck.Explore(t, s.program(h), s.BoundsFor(h))
 	result.Trace = withoutLockDetails(result.Trace)
 	switch {
 	case err != nil || result.Failure != "":
@@ -121,6 +125,7 @@ func (s Situation) program(h Handler) appcheck.Program {
 	}
 	return func(run *appcheck.Run) {
 		db := &database{row: stockRow{stock: s.Stock}, uniqueKey: s.UniqueKey, locks: map[string]*transaction{}}
+		db.commitsFail = s.Bounds.Kinds&faults.KindFailedCall != 0
 		if h.StockInRedis {
 			run.Redis().Set(context.Background(), shop.StockKey, s.Stock, 0)
 		}
@@ -141,6 +146,9 @@ func (s Situation) program(h Handler) appcheck.Program {
 		outcome := Outcome{Stock: db.row.stock, Tickets: db.tickets, Confirmed: confirmed}
 		if h.StockInRedis {
 			outcome.Stock, _ = run.Redis().Get(context.Background(), shop.StockKey).Int() // no key: no stock
+		}
+		if s.observe != nil {
+			s.observe(outcome)
 		}
 		if damage := s.Damage(outcome); damage != "" {
 			run.Fail(s.unusualErrors(errs) + damage)

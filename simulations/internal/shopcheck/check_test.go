@@ -12,19 +12,17 @@ import (
 )
 
 func TestTable(t *testing.T) {
-	const (
-		over = "2 tickets sold, but there was only 1\n"
-		lost = "the stock went from 1 to 0, but the number of tickets sold is 0\n"
-	)
-	want := map[string][5]string{
-		"no-lock":     {over, over, over, over, over},
-		"mutex":       {over, over, over, over, over},
-		"stage3":      {"", over, over, "", over},
-		"stage5":      {"", "", over, "", over},
-		"write-token": {"", "", over, "", over},
-		"token":       {"", "", "", "", over},
-		"update":      {},
-		"script":      {"", "", "", lost, over},
+	const twice, unsold, none = SoldTwice, NotSold, NotApplicable
+	want := map[string][6]Mark{ // simultaneous, slow, pause, crash, failover, commit
+		"no-lock":     {twice, twice, twice, twice, none, twice},
+		"mutex":       {twice, twice, twice, twice, none, twice},
+		"stage3":      {Right, twice, twice, Right, twice, twice},
+		"stage5":      {Right, Right, twice, Right, twice, twice},
+		"write-token": {Right, Right, twice, Right, twice, twice},
+		"token":       {Right, Right, Right, Right, twice, Right},
+		"update":      {Right, Right, Right, Right, none, Right},
+		"script":      {Right, Right, unsold, unsold, twice, unsold},
+		"script-id":   {Right, Right, Right, unsold, twice, unsold},
 	}
 	for _, h := range Handlers() {
 		for i, s := range Situations() {
@@ -32,9 +30,9 @@ func TestTable(t *testing.T) {
 				if testing.Short() && h.Name != "stage3" && h.Name != "script" {
 					t.Skip("slow")
 				}
-				result, err := Explore(t, h, s)
+				result, mark, err := ExploreCell(t, h, s)
 				require.NoError(t, err)
-				require.Equal(t, want[h.Name][i], result.Failure, Timeline(result))
+				require.Equal(t, want[h.Name][i], mark, Timeline(result))
 				require.False(t, result.Random || result.Ambiguous, "the table claims every interleaving")
 				require.NotEmpty(t, result.Trace)
 			})

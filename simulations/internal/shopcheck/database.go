@@ -16,11 +16,12 @@ import (
 
 // database is the model of the shop's database: the committed data, and the row locks.
 type database struct {
-	mu        sync.Mutex // not held during a step
-	row       stockRow
-	tickets   []string // their buyers
-	uniqueKey bool
-	locks     map[string]*transaction // by row
+	mu          sync.Mutex // not held during a step
+	row         stockRow
+	tickets     []string // their buyers
+	uniqueKey   bool
+	commitsFail bool
+	locks       map[string]*transaction // by row
 }
 
 type stockRow struct {
@@ -79,7 +80,12 @@ func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) erro
 		return s.db.end(s.tx, commit)
 	}
 	appcheck.OnCrash(ctx, func() { end(false) })
-	defer end(false)
+	rollBack := true
+	defer func() {
+		if rollBack {
+			end(false)
+		}
+	}()
 	err := work(struct{ shop.GuardedTx }{s})
 	if err == nil {
 		err = ctx.Err()
@@ -89,15 +95,27 @@ func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) erro
 	case err != nil:
 		appcheck.Step(ctx, i18n.Text("roll back"))
 	default:
-		appcheck.Step(ctx, i18n.Text("commit"))
-		appcheck.StepResult(ctx, end(true))
+		rollBack = false // a late commit keeps its rows locked
+		err = s.send(ctx, i18n.Text("commit"), true, func() { appcheck.StepResult(ctx, end(true)) }, func() { end(false) })
 	}
 	return err
+}
+
+// send takes one step, which has the effect. If it commits, and commits can fail, it may return an error instead: after
+// the effect, before it, or after abort.
+func (s session) send(ctx context.Context, description string, commits bool, effect, abort func()) error {
+	if commits && s.db.commitsFail {
+		return appcheck.Call(ctx, description, func() error { effect(); return nil }, abort)
+	}
+	appcheck.Step(ctx, description)
+	effect()
+	return nil
 }
 
 // statement is one read or write.
 type statement struct {
 	description string
+	writes      bool
 	row         string                  // that it locks; "": none
 	condition   func(*transaction) bool // nil: none
 	apply       func(*transaction) (result any)
@@ -110,13 +128,20 @@ func (s session) execute(ctx context.Context, st statement) (ok bool, err error)
 		return false, errEnded
 	}
 	for ctx.Err() == nil {
-		appcheck.Step(ctx, st.description)
-		result, ok, blocker := s.try(st)
-		if result != nil {
-			appcheck.StepResult(ctx, fmt.Sprint(result))
+		var met bool
+		var blocker *transaction
+		err := s.send(ctx, st.description, st.writes && s.tx == nil, func() {
+			var result any
+			result, met, blocker = s.try(st)
+			if result != nil {
+				appcheck.StepResult(ctx, fmt.Sprint(result))
+			}
+		}, nil)
+		if err != nil {
+			return false, err
 		}
 		if blocker == nil {
-			return ok, nil
+			return met, nil
 		}
 		select {
 		case <-blocker.ended:

@@ -29,7 +29,7 @@ func Exercises() []Exercise {
 			FailsIn: "one-buyer", OnePerBuyer: true,
 		}, {
 			Number: 14, Title: i18n.Mark("a pause beyond the lease"), Mistake: i18n.Mark("is paused beyond its lease"),
-			FailsIn: "long-pause", OnePerBuyer: true, Guarded: true, Extra: []Situation{pausedClick()},
+			FailsIn: "long-pause", OnePerBuyer: true, Guarded: true, Extra: []Situation{pausedClick(), unknownCommit()},
 		},
 	}
 }

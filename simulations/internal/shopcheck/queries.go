@@ -37,7 +37,7 @@ func (s session) HasTicket(ctx context.Context, buyer string) (has bool, err err
 
 func (s session) AddTicket(ctx context.Context, buyer string) error {
 	s.workSlowly(ctx)
-	st := statement{description: i18n.Sprintf("add a ticket for %s", buyer), apply: func(tx *transaction) any {
+	st := statement{description: i18n.Sprintf("add a ticket for %s", buyer), writes: true, apply: func(tx *transaction) any {
 		tx.tickets = append(tx.tickets, buyer)
 		return nil
 	}}
@@ -56,6 +56,7 @@ func (s session) AddTicket(ctx context.Context, buyer string) error {
 func (s session) update(ctx context.Context, description string, condition func(stockRow) bool, change func(*stockRow) any) (bool, error) {
 	return s.execute(ctx, statement{
 		description: description,
+		writes:      true,
 		row:         "stock",
 		condition:   func(tx *transaction) bool { return condition(s.db.rowIn(tx)) },
 		apply: func(tx *transaction) any {

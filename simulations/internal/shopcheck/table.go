@@ -11,6 +11,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
 )
@@ -26,7 +27,8 @@ func Handlers() []Handler {
 		{Name: "write-token", Title: i18n.Mark("a fencing token on writes only"), Source: folder + "guarded.go:SellWithTokenOnWrites", New: shared(shop.SellWithTokenOnWrites)},
 		{Name: "token", Title: i18n.Mark("a fencing token on reads and writes"), Source: folder + "guarded.go:SellWithToken", New: shared(shop.SellWithToken)},
 		{Name: "update", Title: i18n.Mark("a conditional update"), Source: folder + "guarded.go:SellWithConditionalUpdate", New: shared(withConditionalUpdate)},
-		{Name: "script", Title: i18n.Mark("the stock in Redis, with a Lua script"), Source: folder + "guarded.go:SellWithScript", New: shared(OnPlain(shop.SellWithScript)), StockInRedis: true},
+		{Name: "script", Title: i18n.Mark("the stock in Redis, with a Lua script"), Source: folder + "script.go:SellWithScriptWithoutID", New: shared(OnPlain(shop.SellWithScriptWithoutID)), StockInRedis: true},
+		{Name: "script-id", Title: i18n.Mark("a Lua script with an order ID"), Source: folder + "script.go:SellWithScript", New: shared(OnPlain(shop.SellWithScript)), StockInRedis: true},
 	}
 }
 
@@ -59,13 +61,27 @@ func withConditionalUpdate(ctx context.Context, _ *redis.Client, db shop.Guarded
 func Situations() []Situation {
 	both, slow := Requests("Ann", "Bob"), Requests("Ann", "Bob")
 	slow[0].Works, slow[1].Arrives = 15*time.Second, 11*time.Second
+	lateCommit := Within(0, faults.KindFailedCall)
+	lateCommit.TimeLimit = 10 * time.Second // the commit is up to half of this late, so no lease ends
 	return []Situation{
 		{Name: "simultaneous", Title: i18n.Mark("simultaneous requests"), Stock: 1, Requests: both, MinSales: 1, Bounds: Within(0, 0)},
 		{Name: "slow", Title: i18n.Mark("slow work"), Stock: 1, Requests: slow, MinSales: 1, Bounds: Within(0, 0)},
-		{Name: "pause", Title: i18n.Mark("a long pause"), Stock: 1, Requests: both, Bounds: Within(1, 0)},
+		{Name: "pause", Title: i18n.Mark("a long pause"), Stock: 1, Requests: both, Bounds: Within(1, 0), resends: true},
 		{Name: "crash", Title: i18n.Mark("a crash"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Crash)},
 		{Name: "failover", Title: i18n.Mark("a failover of Redis"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Failover)},
+		{Name: "commit", Title: i18n.Mark("a commit without a reply"), Stock: 1, Requests: both, Bounds: lateCommit},
 	}
+}
+
+// BoundsFor returns the bounds within which a handler is explored. A pause can outlast the time for which go-redis waits
+// for a reply, and go-redis then resends the command. That is only tried on a stock in Redis: the locks have their own
+// checks for it, and would have too many runs here.
+func (s Situation) BoundsFor(h Handler) appcheck.Bounds {
+	b := s.Bounds
+	if s.resends && h.StockInRedis {
+		b.Faults, b.Kinds = 1, faults.KindResend
+	}
+	return b
 }
 
 // Requests returns simultaneous requests of these buyers.

@@ -1,0 +1,34 @@
+package shop
+
+import "context"
+
+// Transact runs work in a transaction. The end of ctx stops everything but
+// the commit. A driver that is interrupted there returns at once, while the
+// database still commits: the caller would unlock too early, and the next
+// holder would read the old stock.
+//
+// If the connection breaks during the commit, that happens all the same. So
+// an error does not mean that nothing was stored.
+func Transact[T any](ctx context.Context, db Transactor[T], work func(tx T) error) error {
+	txCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	detach := context.AfterFunc(ctx, cancel)
+	defer detach()
+
+	err := db.Transaction(txCtx, func(tx T) error {
+		if err := work(tx); err != nil {
+			return err
+		}
+		detach() // from here on, the end of ctx no longer ends txCtx
+		return ctx.Err()
+	})
+	if err != nil && txCtx.Err() != nil {
+		return ctx.Err() // unlike txCtx, it tells a deadline from a cancellation
+	}
+	return err
+}
+
+// Transactor is a database with transactions of type T, such as DB and GuardedDB.
+type Transactor[T any] interface {
+	Transaction(ctx context.Context, work func(tx T) error) error
+}
