@@ -5,16 +5,39 @@ package main
 import (
 	"context"
 	"database/sql"
+	"fmt"
 	"log"
+	"net"
 	"net/http"
 	"os"
+	"os/signal"
 	"strconv"
+	"sync"
+	"syscall"
 	"time"
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 )
 
+const (
+	poolSize     = 10 // connections to the database
+	perEvent     = 2  // of these, for the orders of one event
+	requestLimit = 5 * time.Second
+)
+
+// timeLimits lets the database end a transaction whose process is
+// paused or cut off, which no deadline in that process can do.
+const timeLimits = `
+SET LOCAL idle_in_transaction_session_timeout = '2s';
+SET LOCAL statement_timeout = '4s'`
+
+// schema runs as one transaction. Processes that start together take
+// turns at the advisory lock, because IF NOT EXISTS fails in a race.
+// ON CONFLICT would wait for a sale of the event; NOT EXISTS does not.
 const schema = `
+SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
+SET LOCAL statement_timeout = '20s';
+SELECT pg_advisory_xact_lock(hashtext('the schema of the shop'));
 CREATE TABLE IF NOT EXISTS events (
 	id bigint PRIMARY KEY,
 	stock int NOT NULL
@@ -24,7 +47,8 @@ CREATE TABLE IF NOT EXISTS tickets (
 	buyer bigint NOT NULL,
 	UNIQUE (event_id, buyer)
 );
-INSERT INTO events VALUES (1, 10) ON CONFLICT DO NOTHING`
+INSERT INTO events SELECT 1, 10
+WHERE NOT EXISTS (SELECT FROM events WHERE id = 1)`
 
 // sell returns the HTTP status of an order. After an error, the
 // ticket may have been stored; it is safe to repeat the order.
@@ -34,6 +58,9 @@ func sell(ctx context.Context, db *sql.DB, event, buyer int64) (int, error) {
 		return 0, err
 	}
 	defer tx.Rollback() // does nothing after Commit
+	if _, err := tx.ExecContext(ctx, timeLimits); err != nil {
+		return 0, err
+	}
 
 	// The ticket comes first, so that its owner is never told "sold
 	// out". A second click waits here until the first one has ended.
@@ -69,7 +96,55 @@ func changed(result sql.Result, err error) (bool, error) {
 	return rows > 0, err
 }
 
+// queues lets the orders of an event wait here, and not in the
+// database, where one locked row would use up all connections.
+type queues struct {
+	mu      sync.Mutex
+	byEvent map[int64]*queue
+}
+
+type queue struct {
+	turns  chan struct{} // one element for each running order
+	orders int           // running or waiting
+}
+
+// inTurn calls work as soon as fewer than perEvent orders of the
+// event are running, unless the context ends first.
+func (qs *queues) inTurn(
+	ctx context.Context, event int64, work func() (int, error),
+) (int, error) {
+	q := qs.join(event)
+	defer qs.leave(event)
+	select {
+	case q.turns <- struct{}{}:
+		defer func() { <-q.turns }()
+		return work()
+	case <-ctx.Done():
+		return 0, ctx.Err()
+	}
+}
+
+func (qs *queues) join(event int64) *queue {
+	qs.mu.Lock()
+	defer qs.mu.Unlock()
+	if qs.byEvent[event] == nil {
+		qs.byEvent[event] = &queue{turns: make(chan struct{}, perEvent)}
+	}
+	qs.byEvent[event].orders++
+	return qs.byEvent[event]
+}
+
+func (qs *queues) leave(event int64) {
+	qs.mu.Lock()
+	defer qs.mu.Unlock()
+	qs.byEvent[event].orders--
+	if qs.byEvent[event].orders == 0 {
+		delete(qs.byEvent, event)
+	}
+}
+
 func newHandler(db *sql.DB) http.Handler {
+	waiting := queues{byEvent: map[int64]*queue{}}
 	order := func(w http.ResponseWriter, r *http.Request) {
 		event, badEvent := strconv.ParseInt(r.PathValue("event"), 10, 64)
 		// In your service, take the buyer from the login instead.
@@ -78,7 +153,10 @@ func newHandler(db *sql.DB) http.Handler {
 			http.Error(w, "IDs must be numbers", http.StatusBadRequest)
 			return
 		}
-		status, err := sell(r.Context(), db, event, buyer)
+		ctx := r.Context()
+		status, err := waiting.inTurn(ctx, event, func() (int, error) {
+			return sell(ctx, db, event, buyer)
+		})
 		if err != nil {
 			log.Print(err)
 			http.Error(w, "try again", http.StatusServiceUnavailable)
@@ -91,24 +169,55 @@ func newHandler(db *sql.DB) http.Handler {
 	return mux
 }
 
+// serve handles orders until SIGINT or SIGTERM, and then finishes
+// those that have begun.
+func serve(db *sql.DB, listener net.Listener) error {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	server := http.Server{
+		Handler:     http.TimeoutHandler(newHandler(db), requestLimit, "try again"),
+		ReadTimeout: requestLimit,
+	}
+	failed := make(chan error, 1)
+	go func() { failed <- server.Serve(listener) }()
+	fmt.Println("listening on", listener.Addr())
+	select {
+	case err := <-failed:
+		return err
+	case <-signals:
+		signal.Stop(signals) // a second signal ends the process at once
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), 3*requestLimit)
+	defer cancel()
+	return server.Shutdown(ctx)
+}
+
+func run(databaseURL, address string) error {
+	db, err := sql.Open("pgx", databaseURL)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	db.SetMaxOpenConns(poolSize)
+	db.SetMaxIdleConns(poolSize)
+
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+	defer cancel()
+	if _, err := db.ExecContext(ctx, schema); err != nil {
+		return fmt.Errorf("create the schema: %w", err)
+	}
+	listener, err := net.Listen("tcp", address)
+	if err != nil {
+		return err
+	}
+	return serve(db, listener)
+}
+
 func main() {
 	if len(os.Args) != 2 || os.Getenv("DATABASE_URL") == "" {
 		log.Fatal("usage: DATABASE_URL=postgres://... server HOST:PORT")
 	}
-	db, err := sql.Open("pgx", os.Getenv("DATABASE_URL"))
-	if err != nil {
+	if err := run(os.Getenv("DATABASE_URL"), os.Args[1]); err != nil {
 		log.Fatal(err)
 	}
-	db.SetMaxOpenConns(10)
-	db.SetMaxIdleConns(10)
-	if _, err := db.Exec(schema); err != nil {
-		log.Fatal(err)
-	}
-	const limit = 5 * time.Second
-	server := http.Server{
-		Addr:        os.Args[1],
-		Handler:     http.TimeoutHandler(newHandler(db), limit, "try again"),
-		ReadTimeout: limit,
-	}
-	log.Fatal(server.ListenAndServe())
 }

@@ -17,23 +17,23 @@ import (
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )
 
-// serve starts an instance of the service with a pool of its own.
-func serve(t *testing.T, s pgtest.Schema) (*httptest.Server, *sql.DB) {
-	db := s.Open(t, "server")
+// newInstance starts an instance of the service with a pool of its own.
+func newInstance(t *testing.T, s pgtest.Schema) (url string, db *sql.DB) {
+	db = s.Open(t, "server")
 	_, err := db.Exec(schema)
 	require.NoError(t, err)
 	server := httptest.NewServer(newHandler(db))
 	t.Cleanup(server.Close)
-	return server, db
+	return server.URL, db
 }
 
 // order returns the status of a request. Any goroutine can call it.
-func order(t *testing.T, server *httptest.Server, event, buyer any) int {
-	request, err := http.NewRequest(http.MethodPut, fmt.Sprintf("%s/events/%v/tickets/%v", server.URL, event, buyer), nil)
+func order(t *testing.T, url string, event, buyer any) int {
+	request, err := http.NewRequest(http.MethodPut, fmt.Sprintf("%s/events/%v/tickets/%v", url, event, buyer), nil)
 	if !assert.NoError(t, err) {
 		return 0
 	}
-	response, err := server.Client().Do(request)
+	response, err := http.DefaultClient.Do(request)
 	if !assert.NoError(t, err) {
 		return 0
 	}
@@ -49,8 +49,8 @@ func requireData(t *testing.T, db *sql.DB, stock int, buyers ...int) {
 
 func TestFiftyBuyersClickTwice(t *testing.T) {
 	s := pgtest.Start(t).NewSchema(t)
-	first, db := serve(t, s)
-	second, _ := serve(t, s)
+	first, db := newInstance(t, s)
+	second, _ := newInstance(t, s)
 
 	var statuses [50][2]int
 	var clicks sync.WaitGroup
@@ -75,7 +75,7 @@ func TestFiftyBuyersClickTwice(t *testing.T) {
 }
 
 func TestFailedOrdersChangeNothing(t *testing.T) {
-	server, db := serve(t, pgtest.Start(t).NewSchema(t))
+	server, db := newInstance(t, pgtest.Start(t).NewSchema(t))
 	require.Equal(t, http.StatusBadRequest, order(t, server, "concert", 7))
 	require.Equal(t, http.StatusBadRequest, order(t, server, 1, "Ann"))
 	require.Equal(t, http.StatusConflict, order(t, server, 2, 7), "an unknown event")

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	_ "github.com/jackc/pgx/v5/stdlib"
 	"github.com/stretchr/testify/require"
@@ -28,10 +29,15 @@ func (s *Server) NewSchema(t *testing.T) Schema {
 	return schema
 }
 
-// Open returns a pool that is closed with t. Its connections have this application_name in pg_stat_activity.
-func (s Schema) Open(t *testing.T, application string) *sql.DB {
+// URL returns the address of the schema. Its connections have this application_name in pg_stat_activity.
+func (s Schema) URL(application string) string {
 	const url = "postgres://postgres:%s@127.0.0.1:%d/postgres?sslmode=disable&search_path=%s&application_name=%s"
-	db, err := sql.Open("pgx", fmt.Sprintf(url, s.server.password, s.server.port, s.name, application))
+	return fmt.Sprintf(url, s.server.password, s.server.port, s.name, application)
+}
+
+// Open returns a pool for URL that is closed with t.
+func (s Schema) Open(t *testing.T, application string) *sql.DB {
+	db, err := sql.Open("pgx", s.URL(application))
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = db.Close() })
 	return db
@@ -58,3 +64,14 @@ func Column[T any](t *testing.T, db *sql.DB, query string, args ...any) (values 
 	require.NoError(t, rows.Err())
 	return values
 }
+
+// Await returns when a query has at least n rows.
+func Await(t *testing.T, db *sql.DB, n int, query string, args ...any) {
+	t.Helper()
+	for end := time.Now().Add(time.Minute); len(Column[any](t, db, query, args...)) < n; time.Sleep(5 * time.Millisecond) {
+		require.True(t, time.Now().Before(end), "timed out waiting for %d rows of %s", n, query)
+	}
+}
+
+// Blocked selects the connections of the application $1 that wait for a lock.
+const Blocked = "SELECT pid FROM pg_stat_activity WHERE application_name = $1 AND wait_event_type = 'Lock'"
