@@ -26,9 +26,14 @@ func newRecorder(x *execution) *recorder {
 
 func (r *recorder) Record(p *sim.Process, e trace.Event) { r.RecordEarlier(r.x.runtime.Now(), p, e) }
 
-func (r *recorder) Executed(p *sim.Process, e trace.Event) { r.Record(p, e) }
+func (r *recorder) Executed(p *sim.Process, e trace.Event) {
+	r.Record(p, e)
+	if r.x.afterCommand != nil && r.x.phase.Load() == running {
+		r.x.afterCommand(p.Name, e.Command, r.x.server)
+	}
+}
 
-func (r *recorder) ExecutedLate(p *sim.Process, e trace.Event) { r.Record(p, e) }
+func (r *recorder) ExecutedLate(p *sim.Process, e trace.Event) { r.Executed(p, e) }
 
 func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
 	if e.Kind == trace.NotSent {
