@@ -162,7 +162,7 @@ func (e Exercise) Changed(root string) (bool, error) {
 	}
 	files, err := e.ReaderFiles(root)
 	for name := range files {
-		if !sameFile(files, starter, name) {
+		if !sameFile(files, starter, name) && !e.isReleasedStarter(files[name]) {
 			return true, err
 		}
 	}

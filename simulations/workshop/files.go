@@ -127,10 +127,10 @@ func (e Exercise) Hints(root string) ([]string, error) {
 	return strings.Split(hints, "\n## "), nil
 }
 
-// Untouched reports whether the reader's file is still the starter.
+// Untouched reports whether the reader's file is still the starter, or that of an earlier release.
 func (e Exercise) Untouched(root string, files userlock.Files) bool {
 	starter, err := e.Starter(root)
-	return err == nil && bytes.Equal(files[e.File()], starter[e.File()])
+	return err == nil && (bytes.Equal(files[e.File()], starter[e.File()]) || e.isReleasedStarter(files[e.File()]))
 }
 
 // Reset restores the starter. It keeps the reader's files in the same folder, under names that git ignores, and
@@ -145,7 +145,7 @@ func (e Exercise) Reset(root string) (kept []string, err error) {
 		return nil, err
 	}
 	for name, text := range current {
-		if bytes.Equal(text, starter[name]) {
+		if bytes.Equal(text, starter[name]) || e.isReleasedStarter(text) {
 			continue
 		}
 		keep, err := e.freeName(root, name)

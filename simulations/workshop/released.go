@@ -2,12 +2,31 @@ package workshop
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"embed"
+	"encoding/hex"
 	"os"
 	"regexp"
+	"slices"
 
 	"redislocklab/simulations/userlock"
 )
+
+// releasedStarters has, for each exercise of the shop, the beginning of the SHA-256 of its earlier starters.
+var releasedStarters = map[int][]string{
+	9:  {"e7d39f8297e8ec4b"},
+	10: {"91f6a21297e73e69"},
+	11: {"83303dfc30178b2b"},
+	12: {"d0013a330795f5a5"},
+	13: {"2d1b5b8104a9b22c"},
+	14: {"34e2a9aad1569473", "0c4ded846b7655d7"},
+}
+
+// isReleasedStarter reports whether text is an earlier starter. A reader who has kept one has not begun the exercise.
+func (e Exercise) isReleasedStarter(text []byte) bool {
+	sum := sha256.Sum256(text)
+	return slices.Contains(releasedStarters[e.Number], hex.EncodeToString(sum[:8]))
+}
 
 // Exercise 5 of the first release began with the lock of stage 4, and lock.go called functions of wait.go. A reader
 // who has begun with it keeps lock.go, but an update of the lab removes the other files.

@@ -142,3 +142,20 @@ func copyWith(t *testing.T, e Exercise, files userlock.Files) (copied string) {
 	}
 	return copied
 }
+
+func TestEarlierStarterIsNoWorkOfTheReader(t *testing.T) {
+	e := All()[9]
+	earlier, err := os.ReadFile("testdata/released_starters/exercise10.go.txt")
+	require.NoError(t, err)
+	for text, isWork := range map[string]bool{string(earlier): false, string(earlier) + "// mine\n": true} {
+		files := userlock.Files{e.File(): []byte(text), e.File() + ".starter": starter(t, e.Number)}
+		copied := copyWith(t, e, files)
+		require.Equal(t, !isWork, e.Untouched(copied, files))
+		changed, err := e.Changed(copied)
+		require.NoError(t, err)
+		require.Equal(t, isWork, changed)
+		kept, err := e.Reset(copied)
+		require.NoError(t, err)
+		require.Equal(t, isWork, len(kept) == 1)
+	}
+}
