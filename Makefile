@@ -93,7 +93,7 @@ help:
 	@echo 'Lessons    make next                           do the next step of the course'
 	@echo '           make stage1                         read the first of five lessons'
 	@echo '           make diff2                          show what stage 2 changes'
-	@echo '           make shop                           learn how to use a lock'
+	@echo '           make shop                           use a lock; then payment and job'
 	@echo 'Exercises  make exercise1                      test the lock that you wrote'
 	@echo '           make hint1 N=2                      show the second of three hints'
 	@echo '           make watch1                         test it after every change'
@@ -128,7 +128,7 @@ help:
 	@echo '课程       make next                           继续课程的下一步'
 	@echo '           make stage1                         阅读第 1 课，共 5 课'
 	@echo '           make diff2                          查看第 2 阶段改了哪些代码'
-	@echo '           make shop                           学习怎样正确地使用锁'
+	@echo '           make shop                           学习用锁，之后是 payment 和 job'
 	@echo '练习       make exercise1                      测试你写的锁'
 	@echo '           make hint1 N=2                      查看第 2 条提示，共 3 条'
 	@echo '           make watch1                         每次保存文件后自动测试'
@@ -177,8 +177,8 @@ lab:
 THEIRS = $${PROGRAM:+PROGRAM=$$PROGRAM}$${JAVA_LOCK:+JAVA_LOCK=$$JAVA_LOCK JAVA_CP=$$JAVA_CP}$$LOCK
 
 # begin make-rules
-TARGETS := next stage% diff% shop exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
-.PHONY: next shop progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
+TARGETS := next stage% diff% shop payment job exercise% hint% watch% compare% reset% progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
+.PHONY: next shop payment job progress race matrix beyond report peers explore replay play judge test-stages test help-more test-redis soak check bench room docs growth bench-explore
 VARIABLES := ACTORS CASE EXPIRIES FAULTS FORMAT HANDLER JAVA_CP JAVA_LOCK LOCK MOVES N PROGRAM PROMISES RACE RULES SAMPLE SAVE SCHEDULE SHOW STAGE
 export $(VARIABLES)
 TOOL_VARIABLES := GO% CGO_% CC CXX %PATH %HOME %_PROXY %_proxy LC_% TERM TMPDIR TZ SHELL REQUIRE_% JAVA_TOOL_OPTIONS NODE_%
@@ -186,6 +186,8 @@ READS_next := STAGE
 READS_stage := SHOW
 READS_diff := SHOW
 READS_shop := HANDLER CASE SHOW
+READS_payment := SHOW
+READS_job := SHOW
 READS_exercise := RACE SCHEDULE SHOW
 READS_hint := N
 READS_race := RACE STAGE
@@ -212,6 +214,12 @@ diff%: lab
 
 shop: lab
 	@$(LAB) shop "$$HANDLER" "$$CASE" "$$SHOW"
+
+payment: lab
+	@$(LAB) payment "$$SHOW"
+
+job: lab
+	@$(LAB) job "$$SHOW"
 
 exercise%: lab
 	@$(LAB) exercise "$*" "$$RACE$$SCHEDULE" "$$SHOW"

@@ -24,7 +24,7 @@ var table = []Command{
 		Busy:   i18n.Mark("finding your place in the course"),
 		Examples: []Example{
 			{Help: i18n.Mark("do the next step of the course")},
-			{Args: []string{"3"}, Note: i18n.Mark("go on at that lesson: 0 to 5, or shop")},
+			{Args: []string{"3"}, Note: i18n.Mark("go on at that lesson: 0 to 5, shop, payment or job")},
 		},
 	}, {
 		Group: lessons, Name: "lesson", Target: "stage%", Args: []Arg{inTarget, "SHOW"}, Required: 1, Endless: true,
@@ -48,9 +48,19 @@ var table = []Command{
 		Source: AnySource,
 		Busy:   i18n.Mark("running the shop"),
 		Examples: []Example{
-			{Help: i18n.Mark("learn how to use a lock")},
+			{Help: i18n.Mark("use a lock; then payment and job")},
 			{Args: []string{"stage5", "pause"}, Note: i18n.Mark("show whether a handler keeps the data right")},
 		},
+	}, {
+		Group: lessons, Name: "payment", Target: "payment", Args: []Arg{"SHOW"}, Endless: true,
+		Source:   AnySource,
+		Busy:     i18n.Mark("running the shop"),
+		Examples: []Example{{Note: i18n.Mark("learn how to pay an order once")}},
+	}, {
+		Group: lessons, Name: "job", Target: "job", Args: []Arg{"SHOW"}, Endless: true,
+		Source:   AnySource,
+		Busy:     i18n.Mark("running the shop"),
+		Examples: []Example{{Note: i18n.Mark("learn how to run a job once")}},
 	},
 
 	{

@@ -74,7 +74,7 @@ func (l *Lab) progress(arguments) error {
 		default:
 			next = cmp.Or(next, exerciseCommand(e))
 		}
-		line := fmt.Sprintf("  %s %2d  %s%s", drawing.Pad(4, doneOrOpen(judged.Done())), e.Number, drawing.Pad(49, i18n.Lookup(e.Title)), failedStep(e, judged.Judged))
+		line := fmt.Sprintf("  %s %2d  %s%s", drawing.Pad(4, doneOrOpen(judged.Done())), e.Number, drawing.Pad(49, listedTitle(e)), failedStep(e, judged.Judged))
 		fmt.Fprintln(l.Out, strings.TrimRight(line, " "))
 		showBusy()
 	}

@@ -16,8 +16,7 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	write := func(text string) { require.NoError(t, os.WriteFile(file, []byte(text), 0o644)) }
 
 	text := lab.run(exitStatus(1), "exercise", "10", "", showAll)
-	require.Contains(t, text, "@Transactional")
-	require.Contains(t, text, "handler.go, line 27.")
+	require.Regexp(t, `handler.go,\s+from\s+line\s+26\.`, text)
 	require.Contains(t, text, "Exercise 14 adds it.")
 	timeline := text[strings.Index(text, "  0s"):strings.Index(text, "\nThis is expected")]
 	schedule := regexp.MustCompile(`make exercise10 SCHEDULE=(\S+)`).FindStringSubmatch(text)

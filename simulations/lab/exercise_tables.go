@@ -11,15 +11,23 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-// shopExerciseTable lists the exercises of the shop with their mistakes.
+// shopExerciseTable lists the exercises of the shop's lesson.
 func shopExerciseTable([]string) (string, error) {
-	text := i18n.Text("| exercise | the handler |") + "\n|---|---|\n"
+	text := i18n.Text("| exercise | symptom |") + "\n|---|---|\n"
 	for _, e := range workshop.All() {
-		if e.IsHandler() {
-			text += fmt.Sprintf("| %d | %s |\n", e.Number, i18n.Lookup(e.Mistake))
+		if e.Lesson() == shopLesson {
+			text += fmt.Sprintf("| %d | %s |\n", e.Number, listedTitle(e))
 		}
 	}
 	return text, nil
+}
+
+// listedTitle marks an optional handler. The optional locks have a heading of their own.
+func listedTitle(e workshop.Exercise) string {
+	if e.Optional && e.IsHandler() {
+		return i18n.Sprintf("%s (optional)", i18n.Lookup(e.Title))
+	}
+	return i18n.Lookup(e.Title)
 }
 
 // optionalLockTable lists the optional locks with their mistakes. Its links are for a page in simulations/docs.
@@ -39,6 +47,9 @@ func situationTable([]string) (string, error) {
 	var names []string
 	triedBy := map[string][]string{}
 	for _, e := range shopcheck.Exercises() {
+		if e.Own != nil { // make exercise15 SHOW=all describes its situations
+			continue
+		}
 		for _, s := range e.Situations() {
 			if triedBy[s.Name] == nil {
 				names = append(names, s.Name)

@@ -58,7 +58,10 @@ var run = map[string]func(l *Lab, args arguments) error{
 	"next":   (*Lab).next,
 	"lesson": (*Lab).lesson,
 	"diff":   (*Lab).diff,
-	"shop":   (*Lab).shop,
+
+	"shop":    (*Lab).shop,
+	"payment": shopPage(paymentLesson),
+	"job":     shopPage(jobLesson),
 
 	"exercise": (*Lab).exercise,
 	"hint":     (*Lab).hint,

@@ -55,6 +55,11 @@ func (l *Lab) lesson(args arguments) error {
 	return l.printLesson(folder, "README.md", args.show)
 }
 
+// shopPage returns the command that prints a later lesson in the folder of the shop.
+func shopPage(lesson string) func(*Lab, arguments) error {
+	return func(l *Lab, args arguments) error { return l.printLesson("simulations/shop", lesson+".md", args.show) }
+}
+
 // printLesson prints the parts of a page that show selects. In a terminal, it waits for the reader before the solution,
 // and before a section that the rest of the screen has no room for.
 func (l *Lab) printLesson(folder, page, show string) error {
@@ -77,10 +82,13 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	case "change":
 		return l.printSections(solution)
 	}
-	if page == whyALock {
+	switch page {
+	case whyALock:
 		l.noteLesson(firstLesson)
-	} else {
+	case "README.md":
 		l.noteLesson(commands.Stage(folder))
+	default:
+		l.noteLesson(strings.TrimSuffix(page, ".md"))
 	}
 	if _, err := io.WriteString(l.Out, markdown.Render(problem, l.colours)); err != nil {
 		return err

@@ -22,28 +22,27 @@ func (l *Lab) next(args arguments) error { return l.goOn(args.stage, l.runExerci
 
 // goOn moves the bookmark only when a stop has been shown, so that the next call repeats one that was interrupted.
 func (l *Lab) goOn(stage string, check checker) error {
-	stops := course()
-	at, remark, err := l.findPlace(stops, stage)
+	stops, remark, err := l.findPlace(stage)
 	if err != nil {
 		return err
 	}
-	if err := (bookmark{next: stops[at].name}).save(l.Root); err != nil {
+	if err := (bookmark{next: stops[0].name}).save(l.Root); err != nil {
 		return err
 	}
 	fmt.Fprint(l.Out, remark)
 	var ending string
 	switch {
-	case at == len(stops)-1:
+	case len(stops) == 1:
 		return l.print(courseSummary() + "\n")
-	case stops[at].exercise == nil:
-		ending, err = l.beginLesson(stops[at], stops[at+1])
+	case stops[0].exercise == nil:
+		ending, err = l.beginLesson(stops[0], stops[1])
 	default:
-		ending, err = l.checkStop(stops[at:], check, resultLines-height(remark))
+		ending, err = l.checkStop(stops, check, resultLines-height(remark))
 	}
 	if err != nil || ending == "" {
 		return err
 	}
-	if err := (bookmark{next: stops[at+1].name}).save(l.Root); err != nil {
+	if err := (bookmark{next: stops[1].name}).save(l.Root); err != nil {
 		return err
 	}
 	fmt.Fprintln(l.Out)
@@ -72,7 +71,28 @@ func (l *Lab) introduce(e workshop.Exercise) (ending string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return l.toEdit(e), l.print(strings.TrimSpace(task) + "\n")
+	ending = l.toEdit(e)
+	if e.IsHandler() {
+		ending = i18n.Sprintf("Your turn: find the mistake in `%s`. For a run that fails, and to test your change: `%s`",
+			l.editedFile(e), commands.Make("next"))
+	}
+	return ending, l.print(optionalBefore(e) + strings.TrimSpace(task) + "\n")
+}
+
+// optionalBefore explains the gap in the numbers if the exercises just before e are optional.
+func optionalBefore(e workshop.Exercise) string {
+	var numbers []string
+	for _, earlier := range workshop.All()[:e.Number-1] {
+		numbers = append(numbers, fmt.Sprint(earlier.Number))
+		if !earlier.Optional {
+			numbers = nil
+		}
+	}
+	if numbers == nil {
+		return ""
+	}
+	return i18n.Sprintf("The course skips the optional exercises %s. `%s` lists them.",
+		strings.Join(numbers, i18n.TextIn("enumeration", ", ")), commands.Make("progress")) + "\n\n"
 }
 
 func (l *Lab) toEdit(e workshop.Exercise) string {
@@ -149,6 +169,8 @@ func (l *Lab) guidedLesson(lesson string) (problem, solution string, err error) 
 	folder, page := "simulations/shop", "README.md"
 	switch lesson {
 	case shopLesson:
+	case paymentLesson, jobLesson:
+		page = lesson + ".md"
 	case firstLesson:
 		folder, page = "simulations/docs", whyALock
 	default:
@@ -186,7 +208,7 @@ func (l *Lab) printEnding(text string) error {
 // courseSummary ends the course.
 func courseSummary() string {
 	return "# " + i18n.Text("The end of the course") + "\n\n" +
-		i18n.Text("You have built a lock, and used it in a shop. From here, you can go on in these ways:") + "\n\n" +
+		i18n.Text("You have built a lock, and used it for a sale, a payment and a scheduled job. From here, you can go on in these ways:") + "\n\n" +
 		"- " + i18n.Sprintf("Choose a lock for production: `%s`", i18n.Text("simulations/docs/choosing-a-lock.md")) + "\n" +
 		"- " + i18n.Sprintf("Test the lock of your project: `%s`", commands.MakeExample("judge")) + "\n" +
 		"- " + i18n.Sprintf("Read about fencing tokens and Redlock: `%s`", commands.Make("beyond")) + "\n" +

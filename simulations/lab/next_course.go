@@ -2,7 +2,6 @@ package lab
 
 import (
 	"fmt"
-	"path"
 	"slices"
 
 	"redislocklab/simulations/commands"
@@ -14,29 +13,36 @@ import (
 // stop is a place in the course: a lesson, an exercise or the end.
 type stop struct {
 	name     string             // in the bookmark
-	lesson   string             // "0" to "5" or "shop": the lesson that the stop belongs to; "" at the end
+	lesson   string             // that the stop belongs to (see workshop.Exercise.Lesson); "" at the end
 	exercise *workshop.Exercise // nil for a lesson, and at the end
 }
 
 const (
-	firstLesson = "0"
-	shopLesson  = "shop"
+	firstLesson   = "0"
+	shopLesson    = "shop"
+	paymentLesson = "payment"
+	jobLesson     = "job"
 )
 
-// course returns the stops in their order. Each lesson comes before the first of its exercises.
-func course() []stop {
+// formerEnd is in the bookmark of a reader who finished the course when the shop was its last lesson.
+const formerEnd = "end"
+
+// course returns the stops in their order. Each lesson comes before the first of its exercises. An optional exercise of
+// the shop is a stop only if the bookmark is there, which it can be since the time when all of them were required.
+func course(mark bookmark) []stop {
 	stops := []stop{{name: "lesson " + firstLesson, lesson: firstLesson}}
 	for _, e := range workshop.All() {
-		if e.Optional {
+		bookmarked := e.IsHandler() && mark.next == exerciseStop(e)
+		if e.Optional && !bookmarked {
 			continue
 		}
-		lesson := commands.Stage(path.Dir(e.Folder))
+		lesson := e.Lesson()
 		if lesson != stops[len(stops)-1].lesson {
 			stops = append(stops, stop{name: "lesson " + lesson, lesson: lesson})
 		}
 		stops = append(stops, stop{name: exerciseStop(e), lesson: lesson, exercise: &e})
 	}
-	return append(stops, stop{name: "end"})
+	return append(stops, stop{name: "finished"})
 }
 
 // exerciseStop returns the name of the stop of an exercise.
@@ -47,18 +53,33 @@ func findStop(stops []stop, name string) int {
 	return slices.IndexFunc(stops, func(s stop) bool { return s.name == name })
 }
 
-// findPlace returns the index of the stop at which the reader goes on: the lesson that STAGE names, or the stop of the
-// bookmark. Without these, it follows the reader's work, and returns a remark that says so; or else the last lesson read.
-func (l *Lab) findPlace(stops []stop, stage string) (at int, remark string, err error) {
-	if stage != "" {
-		at := findStop(stops, "lesson "+stage)
-		if at < 0 {
-			return 0, "", i18n.Errorf("there is no lesson %.20q: STAGE is a number from 0 to 5, or shop", stage)
-		}
-		return at, "", nil
+// findPlace returns the stops from the one at which the reader goes on: the lesson that STAGE names, or else the place
+// that resume finds, with its remark.
+func (l *Lab) findPlace(stage string) (remaining []stop, remark string, err error) {
+	if stage == "" {
+		mark := readBookmark(l.Root)
+		stops := course(mark)
+		at, remark, err := l.resume(stops, mark)
+		return stops[at:], remark, err
 	}
-	mark := readBookmark(l.Root)
-	if at := findStop(stops, mark.next); at >= 0 {
+	stops := course(bookmark{})
+	at := findStop(stops, "lesson "+stage)
+	if at < 0 {
+		return nil, "", i18n.Errorf("there is no lesson %.20q: STAGE is a number from 0 to 5, shop, payment or job", stage)
+	}
+	return stops[at:], "", nil
+}
+
+// resume returns the index of the stop of the bookmark. Without one, it follows the reader's work, or else the last
+// lesson read. The remark explains a place that the reader may not expect.
+func (l *Lab) resume(stops []stop, mark bookmark) (at int, remark string, err error) {
+	at = findStop(stops, mark.next)
+	switch {
+	case mark.next == formerEnd:
+		return findStop(stops, "lesson "+paymentLesson), paragraphs(i18n.Text("The course has new lessons since you finished it.")) + "\n", nil
+	case at >= 0 && stops[at].exercise != nil && stops[at].exercise.Optional:
+		return at, paragraphs(i18n.Sprintf("This exercise is now optional. To go on without it: `%s`", commands.Make("next", shopLesson))), nil
+	case at >= 0:
 		return at, "", nil
 	}
 	at, err = l.lastChanged(stops)
@@ -94,7 +115,7 @@ func (l *Lab) lastChanged(stops []stop) (int, error) {
 // noteLesson lets a first make next go on after a lesson that the reader has opened with its own command.
 func (l *Lab) noteLesson(lesson string) {
 	mark := readBookmark(l.Root)
-	if l.notesLessons && findStop(course(), mark.next) < 0 && !sourcecode.InModuleCache(l.Root) {
+	if l.notesLessons && mark.next != formerEnd && findStop(course(mark), mark.next) < 0 && !sourcecode.InModuleCache(l.Root) {
 		mark.read = lesson
 		_ = mark.save(l.Root) // a lesson also works in a folder that is read-only
 	}

@@ -70,7 +70,7 @@ func (l *learner) next(want error) string {
 	text := l.out.String()
 	requireReadable(l.T, text)
 	require.LessOrEqual(l.T, len(l.checked), 1)
-	require.NotRegexp(l.T, `SHOW=change|make (stage\d|shop|exercise\d+)($|\n|[.。]|  )`, text)
+	require.NotRegexp(l.T, `SHOW=change|make (stage\d|shop|payment|job|exercise\d+)($|\n|[.。]|  )`, text)
 	require.Regexp(l.T, `make\s+next( STAGE=0)?\s*$`, text)
 	if want != nil {
 		requireFits(l.T, text, resultLines)
@@ -91,22 +91,28 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 		require.Contains(t, l.next(nil), "sync.Mutex")
 		summary, last := i18n.Text("The end of the course"), ""
 		solution := map[bool]string{false: "\nSummary\n", true: "\n小结\n"}[i18n.Chinese()]
-		for _, e := range workshop.All() {
-			if e.Optional {
+		stops := course(bookmark{})
+		var path []int
+		for i, s := range stops {
+			if s.exercise == nil {
 				continue
 			}
-			if !e.IsHandler() || e.Heading != "" {
+			e := *s.exercise
+			path = append(path, e.Number)
+			if stops[i-1].exercise == nil {
 				last = l.next(nil)
 				require.Empty(t, l.checked)
 			}
 			require.Contains(t, last, e.Folder+"/"+e.File())
+			require.Equal(t, e.Number == 10 || e.Number == 14, strings.Contains(last, "progress"), "a gap in the numbers is explained")
 			require.Equal(t, e.Number > 1 && !e.IsHandler(), l.changed(e.Number), "the lock is carried to exercise %d", e.Number)
 			require.NotContains(t, last+l.next(exitStatus(1)), solution)
 			l.solve(e.Number)
 			last = l.next(nil)
 			require.Equal(t, []int{e.Number}, l.checked)
-			require.Equal(t, !e.IsHandler() || strings.Contains(last, summary), strings.Contains(last, solution), last)
+			require.Equal(t, stops[i+1].exercise == nil, strings.Contains(last, solution), last)
 		}
+		require.Equal(t, []int{1, 2, 3, 4, 5, 10, 11, 14}, path)
 		again := l.next(nil)
 		require.Contains(t, again, summary)
 		require.True(t, strings.HasSuffix(last, again))
@@ -134,11 +140,27 @@ func TestNextFindsThePlace(t *testing.T) {
 
 	require.Equal(t, []int{4}, checksWith("\ufeffnext: exercise 4 \r\n", exitStatus(1)))
 	require.Empty(t, checksWith("next: exerc\x00", nil))
-	for _, number := range []int{2, 3, 9} {
+	for _, number := range []int{2, 3, 10} {
 		l.solve(number)
 	}
 	require.Equal(t, []int{3}, checksWith("next: exercise 99\nother: x\n", nil))
 	require.True(t, l.changed(4))
+}
+
+// These bookmarks are from the time when the course had all exercises of the shop, and ended with them.
+func TestNextWithAnEarlierBookmark(t *testing.T) {
+	l := newLearner(t, newLab(t))
+	for optional, next := range map[int]int{9: 10, 12: 14, 13: 14} {
+		require.NoError(t, bookmark{next: fmt.Sprint("exercise ", optional)}.save(l.Root))
+		l.out.Reset()
+		require.ErrorIs(t, l.goOn("", l.check), exitStatus(1))
+		require.Contains(t, l.out.String(), "make next STAGE=shop")
+		requireFits(t, l.out.String(), resultLines)
+		l.solve(optional)
+		l.next(nil)
+		require.Equal(t, []int{optional}, l.checked)
+		require.Equal(t, fmt.Sprint("exercise ", next), readBookmark(l.Root).next)
+	}
 }
 
 func TestNextAfterAReset(t *testing.T) {
@@ -182,7 +204,7 @@ func TestNextFitsTheScreenWithoutABookmark(t *testing.T) {
 func TestNextNamesAWayPastAStoppedCheck(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	l.unsolved = verdict.Stopped
-	stops := course()
+	stops := course(bookmark{})
 	for i, s := range stops {
 		if s.exercise == nil || s.exercise.IsHandler() {
 			continue

@@ -10,7 +10,9 @@
 package workshop
 
 import (
+	"cmp"
 	"fmt"
+	"path"
 	"slices"
 
 	"redislocklab/simulations/commands"
@@ -39,8 +41,8 @@ type Exercise struct {
 	methods []method          // that the lock needs besides TryLock and Unlock
 
 	Heading  string // of the part of the course that begins with this exercise
-	Mistake  string // of the starter, for the table of that part
-	Optional bool   // make progress suggests the others first
+	Mistake  string // of the starter, for the table of that part; "": the reader has to find it
+	Optional bool   // make next leaves it out, and make progress suggests the others first
 }
 
 // Step is a part of an exercise that can be solved before the next one is begun.
@@ -54,19 +56,35 @@ type Step struct {
 func All() []Exercise {
 	all := append(lockEntries(), handlerEntries()...)
 	slices.SortStableFunc(all, func(a, b Exercise) int { return a.Number - b.Number })
-	for i := range all {
-		e := &all[i]
-		switch {
-		case e.Next != "":
-		case i+1 < len(all) && all[i+1].Heading == "":
-			e.Next = commands.Make("exercise", fmt.Sprint(all[i+1].Number))
-		case e.IsHandler():
-			e.Next = commands.Make("shop", "", "", "change")
-		default:
-			e.Next = commands.Make("progress")
+	for i, e := range all {
+		if e.Next == "" {
+			all[i].Next = e.commandAfter(all[i+1:])
 		}
 	}
 	return all
+}
+
+// commandAfter leads to the next of the later exercises that belongs with e, or else to the solution of its lesson.
+func (e Exercise) commandAfter(later []Exercise) string {
+	for _, next := range later {
+		if next.Optional == e.Optional && next.Lesson() == e.Lesson() {
+			return commands.Make("exercise", fmt.Sprint(next.Number))
+		}
+	}
+	switch {
+	case e.Optional:
+		return commands.Make("progress")
+	case e.Lesson() == "shop":
+		return commands.Make("shop", "", "", "change")
+	}
+	return commands.Make(e.Lesson(), "change")
+}
+
+// Lesson returns the lesson that the exercise belongs to, as make next names it: "3", "shop" or "payment". It is
+// "articles" for the locks of the articles, which have none.
+func (e Exercise) Lesson() string {
+	handler, _ := shopcheck.ExerciseIn(e.Folder)
+	return cmp.Or(handler.Lesson, commands.Stage(path.Dir(e.Folder)))
 }
 
 // Exercises returns the exercises that are locks: one for each stage, in their order, and then those with the mistakes

@@ -28,6 +28,8 @@ const (
 
 	oversold  = "2 tickets sold, but there was only 1"
 	twoForAnn = "Ann has 2 tickets"
+
+	notItsLock = "has deleted or changed lock:{stock}"
 )
 
 // inTx uses the type Tx, which handlerAnswer.files declares.
@@ -60,6 +62,7 @@ var correctHandlers = []handlerAnswer{
 	{13, "limits its wait", "ctx, cancel := context.WithTimeout(ctx, time.Second); defer cancel()\n" + stage5Lock + checkBuyer + sell, "", ""},
 	{13, "takes two different locks", "{" + swap(stage5Lock, `"stock"`, "order.Buyer") + "}\n" + checkBuyer + stage5Lock + sell, "", ""},
 	{14, "needs no lock", inTx(decrement + addTicket), "", ""},
+	{14, "uses stage 1", swap(stage3Lock, "lua", "setnx") + inTx(decrement+addTicket), "", ""},
 	{14, "polls", pollingLock + inTx(decrement+addTicket), "", ""},
 	{14, "checks a version", stage5Lock + "ctx = lock.Context(); stock, version, err := db.StockWithVersion(ctx)" + orReturn + orSoldOut +
 		inTx("if ok, _ := tx.SetStockIfVersion(ctx, stock-1, version); !ok { return shop.ErrBusy }\n"+addTicket), "", ""},
@@ -83,7 +86,8 @@ var wrongHandlers = []handlerAnswer{
 	{12, "goes on after an error", tryStock + "if err == nil && !taken { return shop.ErrBusy }\n" + unlockLater + sell, "redis-error", oversold},
 	{12, "returns a nil error", tryStock + swap(orBusy, "shop.ErrBusy", "err") + unlockLater + sell, "last-ticket", "not stored"},
 	{12, "goes on after ten attempts", swap(pollingLock, "for {", "for range 10 {") + sell, "slow", "3 tickets sold"},
-	{12, "deletes the key after a refusal", `defer client.Del(ctx, "lock:{stock}"); ` + stage3Lock + sell, "slow", "the stock went"},
+	{12, "deletes the key after a refusal", `defer client.Del(ctx, "lock:{stock}"); ` + stage3Lock + sell, "last-ticket", notItsLock},
+	{12, "deletes the key after an error", tryStock + `if err != nil { client.Del(ctx, "lock:{stock}") }; ` + orBusy + unlockLater + sell, "redis-error", notItsLock},
 	{13, "keeps the inner lock", checkBuyer + stage5Lock + sell, "double-click", twoForAnn},
 	{13, "unlocks in between", "{" + stage5Lock + checkBuyer + "lock.Unlock(ctx) }\n" + stage5Lock + sell, "double-click", twoForAnn},
 	{13, "locks the same *Lock twice", stage5Lock + checkBuyer + "err := lock.Lock(ctx, ttl)" + orReturn + sell, "one-buyer", "0 of 1 requests"},

@@ -101,8 +101,9 @@ func TestShopTasksStateWhatIsChecked(t *testing.T) {
 		text, err := e.Task(root)
 		require.NoError(t, err)
 		for words, checked := range map[string]bool{
-			"Never oversell": true, "Release each lock": true, "Serve a buyer": true, "After a crash": true,
+			"Never oversell": true, "Release your own locks, and no others": true, "Serve a buyer": true, "After a crash": true,
 			"at most one ticket": shop.OnePerBuyer, "any time": shop.Guarded, "3 seconds": !shop.Guarded,
+			"A commit can": shop.Guarded,
 		} {
 			require.Equal(t, checked, strings.Contains(text, words), "exercise %d: %s", e.Number, words)
 		}

@@ -20,8 +20,10 @@ const HandlerFile = "handler.go"
 
 // Exercise is a handler with one mistake, and what it must survive. Package workshop manages its files.
 type Exercise struct {
-	Number                  int
-	Title, Mistake, Heading string // see workshop.Exercise
+	Number         int
+	Title, Heading string // see workshop.Exercise
+	Optional       bool   // make next leaves it out
+	Lesson         string // the name of its command and of its page in simulations/shop; "": the lesson of the shop
 
 	FailsIn     string      // the first situation in which the starter fails
 	OnePerBuyer bool        // a buyer can click twice
@@ -94,7 +96,8 @@ func (e Exercise) Select(name, text string) (situations []Situation, steps strin
 }
 
 // Check explores a situation, or replays the steps if there are any. Besides the data, it checks that the handler
-// unlocks. The schedule of the result is one for Select. The error says why there is no verdict.
+// releases its own locks, and no others. The schedule of the result is one for Select. The error says why there is no
+// verdict.
 func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (result appcheck.Result, err error) {
 	defer search.TuneMemory()()
 	program := s.program(h)
@@ -105,6 +108,9 @@ func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (res
 		program = s.program(h)
 	case s.MinSales > 0: // otherwise a handler may run out of time before it unlocks
 		program = requireUnlock(program)
+	}
+	if s.keepsLeases(steps) {
+		program = requireOwner(program)
 	}
 	if steps == "" {
 		result, err = appcheck.Explore(t, program, s.Bounds)

@@ -7,28 +7,28 @@ import (
 )
 
 // Exercises is the only list of the shop's exercises; package workshop adds them to those with a lock. The task of each
-// is the comment at the top of its starter.
+// is the comment at the top of its starter. Title and task state a symptom; only the hints name the mistake.
 func Exercises() []Exercise {
 	return []Exercise{
 		{
 			Heading: i18n.Mark("The ticket shop: use a lock"),
 
-			Number: 9, Title: i18n.Mark("a stock that is out of date"), Mistake: i18n.Mark("reads the stock before it locks"),
+			Number: 9, Title: i18n.Mark("one ticket, two winners"), Optional: true,
 			FailsIn: "last-ticket", Extra: []Situation{late("Bob")},
 		}, {
-			Number: 10, Title: i18n.Mark("a lock inside a transaction"), Mistake: i18n.Mark("unlocks before the commit"),
+			Number: 10, Title: i18n.Mark("the last ticket is sold twice"),
 			FailsIn: "last-ticket", Extra: []Situation{late("Bob")},
 		}, {
-			Number: 11, Title: i18n.Mark("one ticket per buyer"), Mistake: i18n.Mark("locks the wrong name"),
+			Number: 11, Title: i18n.Mark("a double click buys two tickets"),
 			FailsIn: "double-click", OnePerBuyer: true, Extra: []Situation{late("Ann"), retryAfterCrash()},
 		}, {
-			Number: 12, Title: i18n.Mark("a sale without the lock"), Mistake: i18n.Mark("goes on without the lock"),
+			Number: 12, Title: i18n.Mark("too many tickets in a rush"), Optional: true,
 			FailsIn: "last-ticket", Extra: []Situation{outage(), deadHolder()},
 		}, {
-			Number: 13, Title: i18n.Mark("a handler that waits for itself"), Mistake: i18n.Mark("waits for its own lock"),
+			Number: 13, Title: i18n.Mark("a request that never ends"), Optional: true,
 			FailsIn: "one-buyer", OnePerBuyer: true,
 		}, {
-			Number: 14, Title: i18n.Mark("a pause beyond the lease"), Mistake: i18n.Mark("is paused beyond its lease"),
+			Number: 14, Title: i18n.Mark("oversold despite a watchdog"),
 			FailsIn: "long-pause", OnePerBuyer: true, Guarded: true, Extra: []Situation{pausedClick(), unknownCommit()},
 		},
 	}

@@ -1,9 +1,9 @@
-// Exercise 10: a lock inside a transaction.
+// Exercise 10: the last ticket is sold twice.
 //
-// Buy locks inside its transaction, like a Java method with @Transactional that locks in its
-// body. Make sure that the next holder sees the sale.
+// No two processes hold the lock at the same time, and Buy still sometimes sells the last
+// ticket twice.
 //   - Never oversell, and keep the stock in step with the tickets.
-//   - Return nil only if the ticket is stored. Release each lock.
+//   - Return nil only if the ticket is stored. Release your own locks, and no others.
 //   - Serve a buyer who comes alone, and at least one of several.
 //   - A sale can take 3 seconds, and a command to Redis can fail.
 //   - After a crash, sell again within a minute.
@@ -23,8 +23,8 @@ const ttl = 10 * time.Second
 
 // Buy handles one order, and returns nil if it has sold a ticket.
 func Buy(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order) error {
-	return db.Transaction(ctx, func(tx shop.Tx) error {
-		// TODO: which comes first, the release or the commit?
+	// TODO: find the mistake, and correct it.
+	return shop.Transact(ctx, db, func(tx shop.Tx) error {
 		lock := lua.New(client, "stock")
 		taken, err := lock.TryLock(ctx, ttl)
 		if err != nil {
@@ -33,6 +33,7 @@ func Buy(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order
 		if !taken {
 			return shop.ErrBusy
 		}
+		// An error of Unlock cannot undo the sale, and the lease ends anyway.
 		defer lock.Unlock(context.WithoutCancel(ctx))
 
 		stock, err := tx.Stock(ctx)

@@ -1,8 +1,8 @@
-// Exercise 12: a sale without the lock.
+// Exercise 12: too many tickets in a rush.
 //
-// Buy asks for the lock, and sells whatever the answer is. Handle each result of TryLock.
+// Buy works on a quiet day. In a rush, it sells more tickets than there are.
 //   - Never oversell, and keep the stock in step with the tickets.
-//   - Return nil only if the ticket is stored. Release each lock.
+//   - Return nil only if the ticket is stored. Release your own locks, and no others.
 //   - Serve a buyer who comes alone, and at least one of several.
 //   - A sale can take 3 seconds, and a command to Redis can fail.
 //   - After a crash, sell again within a minute.
@@ -22,10 +22,11 @@ const ttl = 10 * time.Second
 
 // Buy handles one order, and returns nil if it has sold a ticket.
 func Buy(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order) error {
+	// TODO: find the mistake, and correct it.
 	lock := lua.New(client, "stock")
 	taken, err := lock.TryLock(ctx, ttl)
-	// TODO: what happens in the other cases?
 	if err == nil && taken {
+		// An error of Unlock cannot undo the sale, and the lease ends anyway.
 		defer lock.Unlock(context.WithoutCancel(ctx))
 	}
 	return shop.Sell(ctx, db, order)

@@ -1,9 +1,8 @@
-// Exercise 9: a stock that is out of date.
+// Exercise 9: one ticket, two winners.
 //
-// Buy holds the lock while it writes, and still sells the last ticket twice. Make it decide on
-// a stock that is up to date.
+// When two buyers want the last ticket, both sometimes get it.
 //   - Never oversell, and keep the stock in step with the tickets.
-//   - Return nil only if the ticket is stored. Release each lock.
+//   - Return nil only if the ticket is stored. Release your own locks, and no others.
 //   - Serve a buyer who comes alone, and at least one of several.
 //   - A sale can take 3 seconds, and a command to Redis can fail.
 //   - After a crash, sell again within a minute.
@@ -23,7 +22,7 @@ const ttl = 10 * time.Second
 
 // Buy handles one order, and returns nil if it has sold a ticket.
 func Buy(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order) error {
-	// TODO: is this still the stock when Buy gets the lock?
+	// TODO: find the mistake, and correct it.
 	stock, err := db.Stock(ctx)
 	if err != nil {
 		return err
@@ -40,9 +39,10 @@ func Buy(ctx context.Context, client *redis.Client, db shop.DB, order shop.Order
 	if !taken {
 		return shop.ErrBusy
 	}
+	// An error of Unlock cannot undo the sale, and the lease ends anyway.
 	defer lock.Unlock(context.WithoutCancel(ctx))
 
-	return db.Transaction(ctx, func(tx shop.Tx) error {
+	return shop.Transact(ctx, db, func(tx shop.Tx) error {
 		if err := tx.SetStock(ctx, stock-1); err != nil {
 			return err
 		}
