@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/report"
+	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
 )
@@ -43,8 +44,9 @@ func (l *Lab) documents() *docgen.Generator {
 		"exploration-summary": {Args: 4, Write: l.explorationSummary},
 		"exploration-table":   {Write: l.explorationTable},
 
-		"shop-run":   {Args: 2, More: true, Write: l.shopRun},
-		"shop-table": {Write: l.shopTable},
+		"shop-run":    {Args: 2, More: true, Write: l.shopRun},
+		"starter-run": {Args: 1, Write: l.starterRun},
+		"shop-table":  {Write: l.shopTable},
 
 		"shop-exercises":  {Write: shopExerciseTable},
 		"shop-situations": {Write: situationTable},
@@ -53,17 +55,39 @@ func (l *Lab) documents() *docgen.Generator {
 	return g
 }
 
-// exerciseStart is what make exercise3 prints before the reader has changed anything: args are the number.
-func (l *Lab) exerciseStart(args []string) (string, error) {
-	e, err := workshop.Find(args[0])
+// judgeStarter judges the starter of the exercise with that number.
+func (l *Lab) judgeStarter(number string) (workshop.Exercise, userlock.Judged, error) {
+	e, err := workshop.Find(number)
 	if err != nil {
-		return "", err
+		return e, userlock.Judged{}, err
 	}
 	files, err := e.Starter(l.Root)
 	if err != nil {
-		return "", err
+		return e, userlock.Judged{}, err
 	}
 	judged, err := e.Run(context.Background(), l.Root, workshop.Request{Files: files})
+	return e, judged, err
+}
+
+// starterRun is the run in which the starter of an exercise of the shop fails: args are the number.
+func (l *Lab) starterRun(args []string) (string, error) {
+	e, judged, err := l.judgeStarter(args[0])
+	if err != nil {
+		return "", err
+	}
+	last := judged.Last()
+	if last.Step != e.Race || last.Verdict != verdict.Broken {
+		return "", unexpectedRun{run: judged.Compiler + last.Message, want: string(verdict.Broken), folders: []string{"simulations/shop"}}
+	}
+	return markdown.Fence("text", last.Message), nil
+}
+
+// exerciseStart is what make exercise3 prints before the reader has changed anything: args are the number.
+func (l *Lab) exerciseStart(args []string) (string, error) {
+	e, judged, err := l.judgeStarter(args[0])
+	if err != nil {
+		return "", err
+	}
 	return markdown.Fence("text", l.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)), err
 }
 

@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/shop"
+	"redislocklab/simulations/trace"
 )
 
 // HandlerFile is the file of an exercise that the reader edits.
@@ -121,6 +122,9 @@ func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (res
 		return result, errTooManyRuns
 	}
 	result.Trace = withoutLockDetails(result.Trace)
+	for n := len(result.Trace); n > 0 && result.Trace[n-1].Kind == trace.KeyExpired; n-- { // no step depends on these
+		result.Trace = result.Trace[:n-1]
+	}
 	if result.Schedule != "" && s.Name != e.FailsIn {
 		result.Schedule += situationMark + s.Name
 	}

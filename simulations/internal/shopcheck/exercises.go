@@ -30,6 +30,8 @@ func Exercises() []Exercise {
 		}, {
 			Number: 14, Title: i18n.Mark("oversold despite a watchdog"),
 			FailsIn: "long-pause", OnePerBuyer: true, Guarded: true, Extra: []Situation{pausedClick(), unknownCommit()},
+		}, {
+			Number: 15, Title: i18n.Mark("pay once"), Lesson: "payment", FailsIn: "failed-call", Own: payment(),
 		},
 	}
 }

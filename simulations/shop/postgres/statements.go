@@ -25,6 +25,17 @@ ON CONFLICT DO NOTHING`
 // readAndLock locks the row until the transaction ends.
 const readAndLock = `SELECT stock FROM events WHERE id = $1 FOR UPDATE`
 
+// The schema and the statements of shop.WalletTx. Here, $1 is the wallet.
+const (
+	createWallets = `CREATE TABLE wallets (id bigint PRIMARY KEY, balance int NOT NULL)`
+	createOrders  = `CREATE TABLE orders (wallet_id bigint NOT NULL, id text PRIMARY KEY)`
+
+	addOrder    = `INSERT INTO orders (wallet_id, id) VALUES ($1, $2) ON CONFLICT DO NOTHING`
+	removeOrder = `DELETE FROM orders WHERE wallet_id = $1 AND id = $2`
+	debit       = `UPDATE wallets SET balance = balance - $2 WHERE id = $1 AND balance >= $2`
+	credit      = `UPDATE wallets SET balance = balance + $2 WHERE id = $1`
+)
+
 // The statements that shop.GuardedTx adds.
 const (
 	decrementStock = `UPDATE events SET stock = stock - 1 WHERE id = $1 AND stock > 0`

@@ -1,0 +1,90 @@
+package shopcheck
+
+import (
+	"context"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/shop"
+)
+
+// Checkout is the function of the payment exercise. payment_model.go has its wallet and its provider, and
+// payment_customer.go sends its requests.
+type Checkout = func(context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment) error
+
+func payment() *Application {
+	const failedCall, crash = faults.KindFailedCall, appcheck.Crash
+	one := checkouts{funds: 100, orders: [][]string{{"41"}}}
+	again := checkouts{funds: 150, orders: [][]string{{"41", "41"}}}
+	inTurn := checkouts{funds: 150, orders: [][]string{{"41", "42", "43", "42"}}}
+	click := checkouts{funds: 100, orders: [][]string{{"41"}, {"41"}}}
+	two := checkouts{funds: 100, orders: [][]string{{"41"}, {"42"}}}
+	givesUp, comesBack := one, one
+	givesUp.givesUp, comesBack.comesBack = true, true
+
+	within := func(kinds appcheck.Kinds) appcheck.Bounds { return timed(15*time.Minute, kinds) }
+	overlap, twoFaults := within(0), within(failedCall|crash)
+	overlap.Preemptions, twoFaults.Faults = 2, 2
+	return &Application{
+		Function: "Checkout", Parameters: "context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment",
+		Accepts: HasType[Checkout],
+		Untried: i18n.Mark("Not tried: a pause beyond the lease, a failover of Redis, and a provider that declines a payment or forgets a key."),
+		Situations: []Situation{
+			again.situation("same-order", i18n.Mark("the same order twice in turn"), within(0)),
+			inTurn.situation("in-turn", i18n.Mark("3 orders in turn, and money for 2"), within(0)),
+			one.situation("failed-call", i18n.Mark("a payment or a commit fails"), within(failedCall)),
+			givesUp.situation("gives-up", i18n.Mark("up to 2 faults, and the client gives up"), twoFaults),
+			comesBack.situation("crash", i18n.Mark("a crash, and the client comes back"), within(crash)),
+			one.situation("redis-error", i18n.Mark("a request or a reply of Redis is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
+			click.situation("double-click", i18n.Mark("the same order twice at once"), overlap),
+			two.situation("two-orders", i18n.Mark("2 orders at once, and money for 1"), overlap),
+			click.situation("click-fault", i18n.Mark("the same order twice, and a fault"), within(failedCall|crash)),
+			two.situation("two-fault", i18n.Mark("2 orders at once, and a fault"), within(failedCall|crash)),
+		},
+	}
+}
+
+// checkouts says who pays what.
+type checkouts struct {
+	funds     int
+	orders    [][]string // each process handles its orders in turn
+	givesUp   bool       // the client never repeats a request
+	comesBack bool       // after a crash, it repeats its request at another process
+}
+
+func (c checkouts) situation(name, title string, bounds appcheck.Bounds) Situation {
+	return Situation{Name: name, Title: title, Bounds: bounds, Run: c.run}
+}
+
+func (c checkouts) run(run *appcheck.Run, start func(process int) any) {
+	customer := &customer{
+		wallet:   &wallet{balance: c.funds, orders: map[string]bool{}, locks: map[string]*walletTx{}},
+		provider: &provider{keys: map[string]bool{}, paid: map[string]int{}},
+	}
+	process := func(i int, requests []*paymentRequest, waits ...time.Duration) {
+		checkout := start(i).(Checkout)
+		run.Process(func(ctx context.Context, client *redis.Client) {
+			for _, r := range requests {
+				customer.send(ctx, client, checkout, r, waits)
+			}
+		})
+	}
+	waits := []time.Duration{0, time.Second, afterRecovery, afterRecovery} // a late commit can lock its rows for a minute
+	if c.givesUp {
+		waits = waits[:1]
+	}
+	for i, orders := range c.orders {
+		process(i, customer.plan(orders), waits...)
+	}
+	if c.comesBack {
+		process(len(c.orders), customer.requests, afterRecovery, time.Second)
+	}
+	run.Wait()
+	if damage := customer.damage(c.funds, !c.givesUp); damage != "" {
+		run.Fail(damage)
+	}
+}

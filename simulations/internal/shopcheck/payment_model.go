@@ -1,0 +1,180 @@
+package shopcheck
+
+import (
+	"context"
+	"maps"
+	"sync"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/shop"
+)
+
+// provider is the model of shop.Provider.
+type provider struct {
+	mu   sync.Mutex // not held during a step
+	keys map[string]bool
+	paid map[string]int // by order
+}
+
+func (p *provider) Pay(ctx context.Context, payment shop.Payment, key string) error {
+	return appcheck.Call(ctx, i18n.Sprintf("pay order %s", payment.OrderID), func() error {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		if key != "" && p.keys[key] {
+			appcheck.StepResult(ctx, i18n.Text("known key"))
+			return nil
+		}
+		p.keys[key] = true
+		p.paid[payment.OrderID] += payment.Amount
+		appcheck.StepResult(ctx, i18n.Sprintf("paid %d", payment.Amount))
+		return nil
+	}, nil)
+}
+
+func (p *provider) hasPaid(order string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.paid[order] > 0
+}
+
+// wallet is the model of shop.Wallet: the committed data, and the row locks.
+type wallet struct {
+	mu      sync.Mutex // not held during a step
+	balance int
+	orders  map[string]bool
+	locks   map[string]*walletTx // by row
+}
+
+// walletTx has the writes that other processes cannot see yet.
+type walletTx struct {
+	wallet *wallet
+	change int             // of the balance
+	orders map[string]bool // false: removed
+	wrote  bool
+	ended  context.Context
+	finish func()
+}
+
+func (w *wallet) Transaction(ctx context.Context, work func(shop.WalletTx) error) error {
+	tx := &walletTx{wallet: w, orders: map[string]bool{}}
+	tx.ended, tx.finish = context.WithCancel(context.Background())
+	rollBack, committing := func() { tx.end(false) }, false
+	abandon := func() {
+		if !committing { // otherwise Call ends the transaction, perhaps after it has returned
+			rollBack()
+		}
+	}
+	appcheck.OnCrash(ctx, abandon)
+	defer abandon()
+
+	err := work(tx)
+	switch {
+	case !tx.wrote: // no other process can notice its end
+		return err
+	case err != nil:
+		appcheck.Step(ctx, i18n.Text("roll back"))
+		return err
+	}
+	committing = true
+	return appcheck.Call(ctx, i18n.Text("commit"), func() error {
+		appcheck.StepResult(ctx, i18n.Sprintf("balance %d", tx.end(true)))
+		return nil
+	}, rollBack)
+}
+
+// end commits or rolls back, and returns the balance.
+func (tx *walletTx) end(commit bool) int {
+	w := tx.wallet
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if commit {
+		w.balance += tx.change
+		maps.Copy(w.orders, tx.orders)
+	}
+	maps.DeleteFunc(w.locks, func(_ string, owner *walletTx) bool { return owner == tx })
+	tx.finish()
+	return w.balance
+}
+
+// walletWrite is a statement that changes a row if its condition is met.
+type walletWrite struct {
+	description, row string
+	condition        func() bool
+	apply            func()
+}
+
+// execute is session.execute for a wallet.
+func (tx *walletTx) execute(ctx context.Context, write walletWrite) (ok bool, err error) {
+	if tx.ended.Err() != nil {
+		return false, errEnded
+	}
+	for ctx.Err() == nil {
+		appcheck.Step(ctx, write.description)
+		ok, blocker := tx.try(write)
+		if blocker == nil {
+			if !ok {
+				appcheck.StepResult(ctx, i18n.Text("rejected"))
+			}
+			return ok, nil
+		}
+		appcheck.StepResult(ctx, i18n.Text("waits for the row"))
+		select {
+		case <-blocker.ended.Done():
+		case <-ctx.Done():
+		}
+	}
+	return false, ctx.Err()
+}
+
+// try is session.try for a wallet.
+func (tx *walletTx) try(write walletWrite) (ok bool, blocker *walletTx) {
+	w := tx.wallet
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if !write.condition() {
+		return false, nil
+	}
+	if owner := w.locks[write.row]; owner != nil && owner != tx {
+		return false, owner
+	}
+	w.locks[write.row], tx.wrote = tx, true
+	write.apply()
+	return true, nil
+}
+
+func (tx *walletTx) AddOrder(ctx context.Context, id string) (bool, error) {
+	return tx.setOrder(ctx, i18n.Sprintf("add order %s", id), id, true)
+}
+
+func (tx *walletTx) RemoveOrder(ctx context.Context, id string) (bool, error) {
+	return tx.setOrder(ctx, i18n.Sprintf("remove order %s", id), id, false)
+}
+
+func (tx *walletTx) setOrder(ctx context.Context, description, id string, stored bool) (changed bool, err error) {
+	differs := func() bool {
+		current, written := tx.orders[id]
+		if !written {
+			current = tx.wallet.orders[id]
+		}
+		return current != stored
+	}
+	return tx.execute(ctx, walletWrite{description, "order " + id, differs, func() { tx.orders[id] = stored }})
+}
+
+func (tx *walletTx) Debit(ctx context.Context, amount int) error {
+	return tx.addToBalance(ctx, i18n.Sprintf("debit %d", amount), -amount)
+}
+
+func (tx *walletTx) Credit(ctx context.Context, amount int) error {
+	return tx.addToBalance(ctx, i18n.Sprintf("credit %d", amount), amount)
+}
+
+func (tx *walletTx) addToBalance(ctx context.Context, description string, amount int) error {
+	covered := func() bool { return tx.wallet.balance+tx.change+amount >= 0 }
+	ok, err := tx.execute(ctx, walletWrite{description, "balance", covered, func() { tx.change += amount }})
+	if err == nil && !ok {
+		return shop.ErrNoFunds
+	}
+	return err
+}
