@@ -22,13 +22,27 @@ func TestStartersOnRealServers(t *testing.T) {
 		s, err := e.FindSituation(e.FailsIn)
 		require.NoError(t, err)
 		require.True(t, replayCounterexample(t, pg, h, s), h.Name)
+		if e.Guarded {
+			require.True(t, replayCounterexample(t, pg, h, unknownCommit(t, e)), h.Name)
+		}
 	})
 }
 
-func TestAnswersWithFiftyBuyers(t *testing.T) {
-	forEachExercise(t, ".answer", func(pg *pgtest.Server, _ shopcheck.Exercise, h shopcheck.Handler) {
-		t.Run(h.Name, func(t *testing.T) { sellToFifty(t, pg, h) })
+// One test has all checks of the answers, because each rebuild takes seconds.
+func TestAnswersOnRealServers(t *testing.T) {
+	forEachExercise(t, ".answer", func(pg *pgtest.Server, e shopcheck.Exercise, h shopcheck.Handler) {
+		t.Run(h.Name+"/fifty buyers", func(t *testing.T) { sellToFifty(t, pg, h) })
+		t.Run(h.Name+"/ended request", func(t *testing.T) { endRequests(t, pg, h) })
+		if e.Guarded {
+			replayUnknownCommits(t, pg, h, unknownCommit(t, e))
+		}
 	})
+}
+
+func unknownCommit(t *testing.T, e shopcheck.Exercise) shopcheck.Situation {
+	s, err := e.FindSituation("commit")
+	require.NoError(t, err)
+	return s
 }
 
 // buyOf has the function of each exercise, by its number. It is nil unless rebuild has added the exercises.

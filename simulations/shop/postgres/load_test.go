@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/shopcheck"
@@ -53,12 +54,7 @@ func sellToFifty(t *testing.T, pg *pgtest.Server, h shopcheck.Handler) {
 		require.NoError(t, pool.Ping())
 		orders.Go(func() {
 			<-connected
-			for ; ; time.Sleep(20 * time.Millisecond) {
-				results[i] = buy(ctx, client, newDatabase(pool, eventID), request.Order)
-				if !errors.Is(results[i], shop.ErrBusy) {
-					return
-				}
-			}
+			results[i] = buyPatiently(ctx, buy, client, newDatabase(pool, eventID), request.Order)
 		})
 	}
 	close(connected)
@@ -70,4 +66,13 @@ func sellToFifty(t *testing.T, pg *pgtest.Server, h shopcheck.Handler) {
 		}
 	}
 	require.Empty(t, s.Damage(data.outcome(results)))
+}
+
+// buyPatiently repeats an order while the shop is busy.
+func buyPatiently(ctx context.Context, buy shopcheck.Buy, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+	for ; ; time.Sleep(20 * time.Millisecond) {
+		if err := buy(ctx, client, db, order); !errors.Is(err, shop.ErrBusy) {
+			return err
+		}
+	}
 }

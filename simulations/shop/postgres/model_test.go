@@ -22,7 +22,7 @@ func TestCounterexamplesOnRealServers(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 20, found, "as many as the table of the lesson has")
+	require.Equal(t, 30, found, "as many as the table of the lesson has")
 }
 
 func TestModelInEveryInterleaving(t *testing.T) {

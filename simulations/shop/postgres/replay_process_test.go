@@ -8,6 +8,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/stretchr/testify/require"
 
@@ -26,6 +27,9 @@ type process struct {
 	crashed bool
 	waiting *step // a statement that was sent, and has waited for a row
 
+	breakNext atomic.Pointer[chan *breakableConn] // if set, the next message breaks its connection, and this receives it
+	broken    *breakableConn                      // nil: none has broken
+
 	mu   sync.Mutex
 	held []*step // a process with a watchdog can have several
 }
@@ -34,6 +38,7 @@ type process struct {
 type step struct {
 	description string
 	loseReply   bool
+	resend      bool        // the reply is lost, and the client sends the command again
 	proceed     chan error  // receives nil to send the step, or the error with which it fails unsent
 	result      chan string // receives the result as a trace shows it
 }
@@ -45,7 +50,7 @@ func (r *realRun) newProcess(i int, owners *sync.Map) *process {
 	p := &process{name: string(rune('A' + i)), application: rand.Text(), result: make(chan error, 1)}
 	p.alive, p.stop = context.WithCancel(r.t.Context())
 
-	pool := r.schema.Open(r.t, p.application)
+	pool := r.openBreakable(p)
 	require.NoError(r.t, pool.Ping()) // connects before a lease runs
 	db := newSteppedDB(p, newDatabase(pool, eventID))
 

@@ -35,6 +35,7 @@ func (r *realRun) executeCommand(i int) {
 	}
 	s := r.awaitStep(e, describeCommand(e.Command.Name, e.Command.Args))
 	s.loseReply = len(rest) > 0 && rest[0].Kind == trace.ReplyLost
+	s.resend = len(rest) > 0 && rest[0].Kind == trace.Resent
 	s.proceed <- nil
 	r.await("the reply to "+s.description, func() bool { return len(s.result) > 0 })
 
@@ -77,16 +78,21 @@ func (p *process) redisHook(owners *sync.Map) clienthook.Hook {
 		for _, arg := range cmds[0].Args()[1:] {
 			args = append(args, label(sim.ArgText(arg)))
 		}
-		s, err := p.hold(ctx, describeCommand(cmds[0].Name(), args))
-		if err != nil {
-			return clienthook.Fail(cmds, err)
+		for {
+			s, err := p.hold(ctx, describeCommand(cmds[0].Name(), args))
+			if err != nil {
+				return clienthook.Fail(cmds, err)
+			}
+			err = send(p.alive, cmds)
+			s.result <- label(describeReply(cmds[0], err))
+			if s.loseReply {
+				return clienthook.Fail(cmds, sim.ErrNoReply)
+			}
+			if !s.resend {
+				return err
+			}
+			cmds[0].SetErr(nil)
 		}
-		err = send(p.alive, cmds)
-		s.result <- label(describeReply(cmds[0], err))
-		if s.loseReply {
-			return clienthook.Fail(cmds, sim.ErrNoReply)
-		}
-		return err
 	}
 }
 

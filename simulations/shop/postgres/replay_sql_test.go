@@ -38,9 +38,14 @@ func (r *realRun) executeStatement(e trace.Event) string {
 	p.waiting = nil
 	result := <-s.result
 	if e.Call == "commit" && result == "" {
-		return fmt.Sprintf("stock %d, sold %d", r.stock(), len(r.tickets()))
+		return r.committed()
 	}
 	return result
+}
+
+// committed describes the data as the model does after a commit.
+func (r *realRun) committed() string {
+	return fmt.Sprintf("stock %d, sold %d", r.stock(), len(r.tickets()))
 }
 
 // steppedDB makes each call of a real database a step, and describes it in the words of the model.

@@ -4,7 +4,9 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -107,14 +109,18 @@ func (r *realRun) follow(i int) {
 	}
 	switch e.Kind {
 	case trace.Stepped:
-		request := r.model.situation.Requests[slices.Index(r.processes, r.actor(e))]
-		if e.Call != shopcheck.WorkStep(request.Works) { // the time of the next step makes the work slow
-			require.Equal(r.t, e.Command.Reply.Text, r.executeStatement(e), "%s: %s", e.Actor, e.Call)
-		}
+		r.followStep(i)
 	case trace.Carried:
 		r.executeCommand(i)
 	case trace.Lost:
-		r.loseRequest(e)
+		if e.Call == "" {
+			r.loseRequest(e)
+		} else {
+			r.hangUp(r.breakAt(e))
+		}
+	case trace.Delayed:
+		r.breakAt(e)
+	case trace.ArrivedLate: // the next event is the statement
 	case trace.KeyExpired:
 		r.awaitExpiry(e.Call)
 	case trace.Crashed:
@@ -122,10 +128,27 @@ func (r *realRun) follow(i int) {
 	case trace.FailedOver:
 		r.redis.pair.Failover()
 	case trace.Stopped, trace.NotSent: // the times of the next events cause these
-	case trace.ReplyLost: // executeCommand has dropped the reply
+	case trace.ReplyLost, trace.Resent: // executeCommand has dropped the reply
 	case trace.Subscribed, trace.Unsubscribed, trace.Published: // these are not steps, and happen by themselves
 	default:
 		r.t.Fatalf("an event of the kind %q cannot be replayed", e.Kind)
+	}
+}
+
+// followStep makes event i happen, which is a step of the database.
+func (r *realRun) followStep(i int) {
+	tr := r.model.Trace
+	e, p := tr[i], r.actor(tr[i])
+	request := r.model.situation.Requests[slices.Index(r.processes, p)]
+	switch {
+	case e.Call == shopcheck.WorkStep(request.Works): // the time of the next step makes the work slow
+	case e.Call == failsAfterEffect: // the previous event has broken the connection
+	case i > 0 && tr[i-1].Kind == trace.ArrivedLate:
+		r.deliver(p.broken, e)
+	case i+1 < len(tr) && tr[i+1].Call == failsAfterEffect:
+		r.deliver(r.breakAt(e), e)
+	default:
+		require.Equal(r.t, e.Command.Reply.Text, r.executeStatement(e), "%s: %s", e.Actor, e.Call)
 	}
 }
 
@@ -143,7 +166,11 @@ func (r *realRun) compareEnd() {
 			p.start()
 			r.await(p.name+" to return", func() bool { return len(p.result) > 0 })
 			err := <-p.result
-			require.Equal(r.t, fmt.Sprint(r.model.results[i]), fmt.Sprint(err), "the result of %s", p.name)
+			if want := r.model.results[i]; p.broken != nil && errors.Is(want, os.ErrDeadlineExceeded) {
+				require.Error(r.t, err, "the result of %s", p.name) // the driver has its own errors
+			} else {
+				require.Equal(r.t, fmt.Sprint(want), fmt.Sprint(err), "the result of %s", p.name)
+			}
 			results = append(results, err)
 		}
 	}
