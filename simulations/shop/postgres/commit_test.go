@@ -31,6 +31,7 @@ func TestUnknownCommitsOnRealServers(t *testing.T) {
 // replayUnknownCommits lets each commit of the first request fail in all three ways: without its effect, after it, and
 // before it. In the last case, the second request goes as far as it can before the commit arrives.
 func replayUnknownCommits(t *testing.T, pg *pgtest.Server, h shopcheck.Handler, s shopcheck.Situation) {
+	s.Bounds.TimeLimit = 8 * time.Second // a late commit can take half of it, in real time
 	for _, fault := range []string{"n", "h", "y"} {
 		found := false
 		for steps := 1; steps < 10; steps++ {
