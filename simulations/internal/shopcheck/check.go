@@ -105,7 +105,7 @@ func Report(r appcheck.Result, err error) verdict.Report {
 }
 
 // withoutLockDetails keeps only the first key of each script, and omits the renewals that a paused watchdog does not
-// send, because the shop is not about the inside of a lock.
+// send and the expiry of a lock's additional keys, because the shop is not about the inside of a lock.
 func withoutLockDetails(tr trace.Trace) trace.Trace {
 	const kept = 3 // the script, the number of keys, and the first key
 	for i := range tr {
@@ -114,6 +114,9 @@ func withoutLockDetails(tr trace.Trace) trace.Trace {
 		}
 	}
 	return slices.DeleteFunc(tr, func(e trace.Event) bool {
+		if e.Kind == trace.KeyExpired {
+			return strings.HasPrefix(e.Call, "lock:{") && strings.Contains(e.Call, "}:")
+		}
 		explained, _ := meaning.Explain(e)
 		return e.Kind == trace.NotSent && explained.Command.Script == "extend.lua"
 	})

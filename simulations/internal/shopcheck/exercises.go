@@ -32,6 +32,9 @@ func Exercises() []Exercise {
 			FailsIn: "long-pause", OnePerBuyer: true, Guarded: true, Extra: []Situation{pausedClick(), unknownCommit()},
 		}, {
 			Number: 15, Title: i18n.Mark("pay once"), Lesson: "payment", FailsIn: "failed-call", Own: payment(),
+		}, {
+			Number: 16, Title: i18n.Mark("a report that is sent again and again"), Lesson: "job",
+			FailsIn: "clocks", Own: scheduledJob(),
 		},
 	}
 }

@@ -1,0 +1,140 @@
+package shopcheck
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/shop"
+)
+
+// Job is the function of exercise 16.
+type Job = func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error
+
+const (
+	slowReport     = 90 * time.Second // the task states these limits
+	reportDeadline = 5 * time.Minute
+)
+
+// scheduledJob is exercise 16: each instance of a service calls the job once a minute.
+func scheduledJob() *Application {
+	const oneMoreCall = time.Minute + 10*time.Second
+	three := []time.Duration{0, 2 * time.Second, 5 * time.Second}
+	two := three[:2] // where a third instance would only multiply the runs
+	usual := instances{lags: two, work: time.Second, watch: oneMoreCall}
+
+	together := timed(2*reportDeadline, 0)
+	together.Preemptions = 2
+	return &Application{
+		Function: "RunJob", Parameters: "context.Context, *redis.Client, shop.Reports, string", Accepts: HasType[Job],
+		Untried: i18n.Mark("Not tried: a pause, a failover of Redis, and a fault during a slow report."),
+		Situations: []Situation{{
+			Name: "clocks", Title: i18n.Mark("3 instances whose clocks differ"),
+			Run: instances{lags: three, work: time.Second}.run, Bounds: timed(2*reportDeadline, 0),
+		}, {
+			Name: "together", Title: i18n.Mark("2 instances at the same instant"),
+			Run: instances{lags: []time.Duration{0, 0}}.run, Bounds: together,
+		}, {
+			Name: "slow", Title: i18n.Mark("a report that takes 90s"),
+			Run: instances{lags: three, work: slowReport, watch: oneMoreCall}.run, Bounds: timed(2*reportDeadline, 0),
+		}, {
+			Name: "crash", Title: i18n.Mark("1 of 2 instances crashes"),
+			Run: usual.run, Bounds: timed(2*reportDeadline, appcheck.Crash),
+		}, {
+			Name: "failed-call", Title: i18n.Mark("Send or MarkDone returns an error"),
+			Run: usual.run, Bounds: timed(2*reportDeadline, faults.KindFailedCall),
+		}, {
+			Name: "redis-error", Title: i18n.Mark("a request or a reply of Redis is lost"),
+			Run: usual.run, Bounds: timed(2*reportDeadline, appcheck.LostRequest|appcheck.LostReply),
+		}, {
+			Name: "next-hour", Title: i18n.Mark("the next hour begins"),
+			Run: instances{lags: two, work: time.Second, firstMinute: 59}.run, Bounds: timed(2*reportDeadline, 0),
+		}, {
+			Name: "whole-hour", Title: i18n.Mark("calls until the end of the hour"),
+			Run: instances{lags: two, work: time.Second, watch: 59*time.Minute + 30*time.Second}.run, Bounds: timed(time.Hour+reportDeadline, 0),
+		}},
+	}
+}
+
+// instances describes the processes of one situation.
+type instances struct {
+	lags        []time.Duration // by how much the clock of each is behind
+	firstMinute int             // after 9:00, when the run begins; if it is not 0, the run includes the next hour
+	work        time.Duration   // of one report
+	watch       time.Duration   // for how long the calls continue after the last report was sent
+}
+
+// periodAt returns the period of a minute of the run.
+func (s instances) periodAt(minute int) string {
+	return time.Date(2026, time.March, 1, 9, s.firstMinute+minute, 0, 0, time.UTC).Format("2006-01-02T15")
+}
+
+// dueReport is a report that a run must send.
+type dueReport struct {
+	period   string
+	deadline time.Time
+}
+
+func (s instances) dueReports(begin time.Time) []dueReport {
+	due := []dueReport{{s.periodAt(0), begin.Add(reportDeadline)}}
+	if s.firstMinute > 0 {
+		next := 60 - s.firstMinute
+		due = append(due, dueReport{s.periodAt(next), begin.Add(time.Duration(next)*time.Minute + reportDeadline)})
+	}
+	return due
+}
+
+func (s instances) run(run *appcheck.Run, start func(process int) any) {
+	reports := &reportsModel{work: s.work, byPeriod: map[string]reportState{}}
+	begin := time.Now()
+	due := s.dueReports(begin)
+	isOpen := func(r dueReport) bool { return s.isOpen(r, reports.state(r.period)) }
+	for i, lag := range s.lags {
+		job, zero := start(i).(Job), begin.Add(lag)
+		run.Process(func(ctx context.Context, client *redis.Client) {
+			// An instance skips the minutes in which its job is still running.
+			for minute := 0; ; minute = int(time.Since(zero)/time.Minute) + 1 {
+				time.Sleep(time.Until(zero.Add(time.Duration(minute) * time.Minute)))
+				if minute > 0 && !slices.ContainsFunc(due, isOpen) {
+					return
+				}
+				_ = job(ctx, client, reports, s.periodAt(minute)) // a scheduler only logs the error
+			}
+		})
+	}
+	run.Wait()
+	for _, r := range due {
+		if damage := r.damage(reports.state(r.period), run.Disturbances()); damage != "" {
+			run.Fail(damage)
+			return
+		}
+	}
+}
+
+// isOpen reports whether more calls can change the verdict on a report. Without it, every run would last an hour.
+func (s instances) isOpen(r dueReport, state reportState) bool {
+	const tooMany = 3 // starts, even with a fault
+	if state.firstSent.IsZero() {
+		return time.Now().Before(r.deadline)
+	}
+	return state.starts < tooMany && time.Since(state.firstSent) < s.watch
+}
+
+// damage says what is wrong with a report; "": nothing. Each fault excuses one more start, because no job can know
+// whether an interrupted report was sent.
+func (r dueReport) damage(state reportState, faults int) string {
+	switch {
+	case state.starts > 1 && faults == 0:
+		return i18n.Sprintf("the report %s was started %d times, without any fault", r.period, state.starts)
+	case state.starts > 1+faults:
+		return i18n.Sprintf("the report %s was started %d times, but a fault excuses only one more start", r.period, state.starts)
+	case state.firstSent.IsZero() || state.firstSent.After(r.deadline):
+		return i18n.Sprintf("the report %s was not sent within 5 minutes", r.period)
+	}
+	return ""
+}

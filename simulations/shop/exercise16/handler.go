@@ -1,0 +1,41 @@
+// Exercise 16: a report that is sent again and again.
+//
+// Each of three instances calls RunJob once a minute, with the current hour as the period.
+// Their clocks differ by a few seconds. The report of each hour should go out once, but it
+// arrives again and again. shop.Reports is in simulations/shop/job.go.
+//   - Without a fault, start the report of each period exactly once.
+//   - A report can take up to 90 seconds.
+//   - An instance can crash, and a call or a command to Redis can fail. Send the report within
+//     five minutes anyway. Each fault may cause one more start.
+package exercise
+
+import (
+	"context"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/shop"
+	renewal "redislocklab/stage5_renewal"
+)
+
+const ttl = 10 * time.Second
+
+// RunJob sends the report of a period. Its caller only logs an error.
+func RunJob(
+	ctx context.Context, client *redis.Client,
+	reports shop.Reports, period string,
+) error {
+	// TODO: find the mistake, and correct it.
+	lock := renewal.New(client, "report")
+	taken, err := lock.TryLock(ctx, ttl)
+	if err != nil || !taken {
+		return err // the next call tries again
+	}
+	defer lock.Unlock(ctx) // if this fails, the lease ends anyway
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	context.AfterFunc(lock.Context(), cancel) // stop if the lock is lost
+
+	return reports.Send(ctx, period)
+}

@@ -1,0 +1,10 @@
+package exercise_test
+
+import (
+	"testing"
+
+	"redislocklab/simulations/lab"
+)
+
+// TestSolution runs the simulator on the code in this folder. It is skipped until you change that code.
+func TestSolution(t *testing.T) { lab.CheckSolution(t) }
