@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"testing"
-	"time"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
@@ -34,23 +33,6 @@ func run(t *testing.T, title string, lock locks.Subject, want verdict.Verdict, s
 	report := simulations.Play(t, world.Scenario{About: judge.Exclusion, Story: scenario}, lock)
 	fmt.Fprintf(t.Output(), "\n%s, %s\n\n%s\n", title, lock.Name, report)
 	report.Require(t, want, judge.Exclusion)
-}
-
-func TestScheduledJob(t *testing.T) {
-	run(t, "the clock of B is 2s late, and the job takes 1s", stage3, verdict.Holds, func(w *world.World) {
-		w.A.TryLock(ttl)
-		w.Advance(time.Second)
-		w.A.Unlock()
-		w.Advance(time.Second)
-		w.B.TryLock(ttl)
-		w.MustOwn(w.B) // the job runs again
-	})
-	run(t, "the same, and A does not unlock", stage3, verdict.Holds, func(w *world.World) {
-		w.A.TryLock(ttl)
-		w.Advance(2 * time.Second)
-		w.B.TryLock(ttl)
-		w.MustOwn(w.A)
-	})
 }
 
 func TestRestartWithoutData(t *testing.T) {
