@@ -33,7 +33,7 @@ func Exercises() []Exercise {
 		}, {
 			Number: 15, Title: i18n.Mark("pay once"), Lesson: "payment", FailsIn: "failed-call", Own: payment(),
 		}, {
-			Number: 16, Title: i18n.Mark("a report that is sent again and again"), Lesson: "job",
+			Number: 16, Title: i18n.Mark("run a job once"), Lesson: "job",
 			FailsIn: "clocks", Own: scheduledJob(),
 		},
 	}

@@ -112,7 +112,7 @@ func TestJobAnswers(t *testing.T) {
 		{"checks before it locks", "together", unlessDone(withLease(enough, unlocks, sendAndMark))},
 		{"has a short lease", "slow", withLease(30*time.Second, unlocks, unlessDone(sendAndMark))},
 		{"keeps the lock for an hour", "crash", withLease(time.Hour, neverUnlocks, sendReport)},
-		{"marks first", "crash", withLease(enough, unlocks, unlessDone(inOrder(markDone, sendReport)))},
+		{"marks first", "crash", waitingForLock(unlessDone(inOrder(markDone, sendReport)))},
 		{"ignores the error of Send", "failed-call", withLease(enough, unlocks, unlessDone(inOrder(ignoringError(sendReport), markDone)))},
 		{"has one record for all periods", "next-hour", withLease(enough, unlocks, recordedInRedis(oneKey, 0))},
 		{"keeps the lock for four minutes", "whole-hour", withLease(4*time.Minute, neverUnlocks, sendReport)},
@@ -128,11 +128,11 @@ func TestJobAnswers(t *testing.T) {
 			for _, s := range situations {
 				result, err := e.Check(t, h, s, "")
 				require.NoError(t, err, s.Name)
-				t.Logf("%s: %d runs", s.Name, result.Runs)
 				if answer.failsIn == "" {
 					require.Empty(t, result.Failure, "%s\n%s", s.Name, Timeline(result))
 				} else {
 					require.Contains(t, result.Failure, "2026-03-01T", "only damage to a report names its period")
+					require.NotContains(t, Timeline(result), "lock:{report}:", "the lock's additional keys")
 				}
 			}
 		})

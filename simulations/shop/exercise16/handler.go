@@ -1,4 +1,4 @@
-// Exercise 16: a report that is sent again and again.
+// Exercise 16: run a job once.
 //
 // Each of three instances calls RunJob once a minute, with the current hour as the period.
 // Their clocks differ by a few seconds. The report of each hour should go out once, but it
