@@ -132,7 +132,7 @@ func TestJobAnswers(t *testing.T) {
 					require.Empty(t, result.Failure, "%s\n%s", s.Name, Timeline(result))
 				} else {
 					require.Contains(t, result.Failure, "2026-03-01T", "only damage to a report names its period")
-					require.NotContains(t, Timeline(result), "lock:{report}:", "the lock's additional keys")
+					require.NotContains(t, Timeline(result), "* lock:{report}:", "the expiry of a lock's additional key")
 				}
 			}
 		})
