@@ -28,7 +28,7 @@ func (g *Generator) code(args []string) (string, error) {
 	return markdown.Fence("go", code+"\n"), err
 }
 
-// functionIn returns the text of a function and of its doc comment.
+// functionIn returns the text of a function, or of a variable such as a script, and of its doc comment.
 func functionIn(file, source, name string) (string, error) {
 	set := token.NewFileSet()
 	parsed, err := parser.ParseFile(set, file, source, parser.ParseComments|parser.SkipObjectResolution)
@@ -36,17 +36,30 @@ func functionIn(file, source, name string) (string, error) {
 		return "", err
 	}
 	for _, decl := range parsed.Decls {
-		f, ok := decl.(*ast.FuncDecl)
-		if !ok || f.Name.Name != name {
+		declared, doc := nameAndDoc(decl)
+		if declared != name {
 			continue
 		}
-		start := f.Pos()
-		if f.Doc != nil {
-			start = f.Doc.Pos()
+		start := decl.Pos()
+		if doc != nil {
+			start = doc.Pos()
 		}
-		return source[set.Position(start).Offset:set.Position(f.End()).Offset], nil
+		return source[set.Position(start).Offset:set.Position(decl.End()).Offset], nil
 	}
 	return "", fmt.Errorf("%s has no function %s", file, name)
+}
+
+// nameAndDoc describes the declaration of a function or of a single variable. For any other, the name is empty.
+func nameAndDoc(decl ast.Decl) (string, *ast.CommentGroup) {
+	switch d := decl.(type) {
+	case *ast.FuncDecl:
+		return d.Name.Name, d.Doc
+	case *ast.GenDecl:
+		if d.Tok == token.VAR && len(d.Specs) == 1 {
+			return d.Specs[0].(*ast.ValueSpec).Names[0].Name, d.Doc
+		}
+	}
+	return "", nil
 }
 
 // diff shows the changes of a function between two files or folders.

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
@@ -11,6 +12,7 @@ import (
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -40,14 +42,21 @@ func (l *Lab) shop(args arguments) error {
 		"\n\n" + i18n.Sprintf("The handler is %s in %s.", function, l.path(file)) + "\n")
 }
 
-// remarks explains a run that lacks the pause or the fault of its situation.
+// remarks explains a run that lacks the pause or the fault of its situation, or whose timeline does not say enough.
 func remarks(s shopcheck.Situation, r appcheck.Result) (text string) {
 	undisturbed := s.Bounds.Expiries+s.Bounds.Faults > 0 && !schedule.Disturbed(r.Schedule)
+	has := func(kind trace.Kind) bool {
+		return slices.ContainsFunc(r.Trace, func(e trace.Event) bool { return e.Kind == kind })
+	}
 	switch {
 	case undisturbed && r.Failure != "":
 		text += "\n" + i18n.Text("This handler needs no pause or fault to damage the data.") + "\n"
 	case undisturbed:
 		text += "\n" + i18n.Text("This handler has nothing in Redis that the pause or fault could affect.") + "\n"
+	case has(trace.Resent):
+		text += "\n" + i18n.Text("A pause can outlast the time for which go-redis waits for a reply. It then sends the command again.") + "\n"
+	case has(trace.Delayed):
+		text += "\n" + i18n.Text("The connection breaks, so the handler gets an error. The database completes the write later.") + "\n"
 	case s.Requests[0].Works > 0:
 		text += "\n" + i18n.Text("No expiry is injected here: the work itself takes longer than a lease.") + "\n"
 	}
@@ -95,26 +104,23 @@ func cellHeading(h shopcheck.Handler, s shopcheck.Situation, r appcheck.Result) 
 	return verdictColumn(shopcheck.Report(r, nil).Verdict) + i18n.Sprintf("%s, %s", i18n.Lookup(h.Title), i18n.Lookup(s.Title)) + "\n"
 }
 
-// shopTable says which handler keeps the data right in which situation.
+// shopTable says which handler keeps the data right in which situation. Its heading has only the names of the situations,
+// so that it fits a terminal.
 func (l *Lab) shopTable([]string) (string, error) {
 	situations := shopcheck.Situations()
 	text := "| HANDLER \\ CASE |"
 	for _, s := range situations {
-		text += fmt.Sprintf(" %s (`%s`) |", i18n.Lookup(s.Title), s.Name)
+		text += fmt.Sprintf(" `%s` |", s.Name)
 	}
 	text += "\n|---|" + strings.Repeat("---|", len(situations)) + "\n"
 	for _, h := range shopcheck.Handlers() {
 		text += fmt.Sprintf("| %s (`%s`) |", i18n.Lookup(h.Title), h.Name)
 		for _, s := range situations {
-			result, err := shopcheck.Explore(l.T, h, s)
-			switch {
-			case err != nil:
+			_, mark, err := shopcheck.ExploreCell(l.T, h, s)
+			if err != nil {
 				return "", fmt.Errorf("%s: %w", commands.Make("shop", h.Name, s.Name), err)
-			case result.Failure != "":
-				text += " ❌ |"
-			default:
-				text += " ✅ |"
 			}
+			text += fmt.Sprintf(" %s |", mark)
 		}
 		text += "\n"
 	}

@@ -35,6 +35,8 @@ func TestShopShowsOneCell(t *testing.T) {
 	lab := newLab(t)
 	require.Regexp(t, `(?s)BROKEN.*lock:\{stock\} expires.*2 tickets sold.*up to 1 expiry`, lab.run(nil, "shop", "stage3", "pause"))
 	require.Regexp(t, `(?s)holds.*crashes.*up to 1 fault \(crash\)`, lab.run(nil, "shop", "update", "crash"))
+	require.Regexp(t, `(?s)BROKEN.*commit -> delayed.*released.*2 tickets sold.*connection breaks`, lab.run(nil, "shop", "stage3", "commit"))
+	require.Regexp(t, `(?s)BROKEN.*resent.*go-redis.*up to 1 fault`, lab.run(nil, "shop", "script", "pause"))
 	require.ErrorContains(t, lab.Run([]string{"shop", "stage3"}, false), "CASE must be one of: simultaneous,")
 	require.ErrorContains(t, lab.Run([]string{"shop", "x", "pause"}, false), "HANDLER must be one of: no-lock,")
 }

@@ -19,6 +19,7 @@ type shopRun struct {
 	appcheck.Result
 	Handler   shopcheck.Handler
 	Situation shopcheck.Situation
+	Mark      shopcheck.Mark
 	Err       error // why there is no verdict
 	Picture   picture.Picture
 	Functions []shopFunction
@@ -31,7 +32,7 @@ func exploreShop(t *testing.T, handlers []shopcheck.Handler, situations []shopch
 		source := handlerSource(h)
 		for _, s := range situations {
 			r := shopRun{Handler: h, Situation: s}
-			r.Result, r.Err = shopcheck.Explore(t, h, s)
+			r.Result, r.Mark, r.Err = shopcheck.ExploreCell(t, h, s)
 			r.Picture = picture.OfApplication(r.Trace)
 			notes := notesOf(r.Picture.Rows)
 			for _, f := range source {
@@ -45,6 +46,25 @@ func exploreShop(t *testing.T, handlers []shopcheck.Handler, situations []shopch
 
 // Verdict says whether the handler keeps the data right.
 func (r shopRun) Verdict() verdict.Verdict { return shopcheck.Report(r.Result, r.Err).Verdict }
+
+// Cell returns the text of the run's cell in the table.
+func (r shopRun) Cell() string {
+	if r.Mark == shopcheck.Right {
+		return verdict.Holds.Word()
+	}
+	return r.Mark.String()
+}
+
+// CellClass returns the CSS classes of that text, which choose its colour, and its symbol on a phone.
+func (r shopRun) CellClass() string {
+	switch r.Mark {
+	case shopcheck.NotApplicable:
+		return "inapplicable"
+	case shopcheck.NotSold:
+		return string(r.Verdict()) + " unsold"
+	}
+	return string(r.Verdict())
+}
 
 // Address returns the fragment of the page's URL that opens the run: "case=pause&handler=stage3".
 func (r shopRun) Address() string {

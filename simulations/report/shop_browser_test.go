@@ -69,7 +69,9 @@ func TestEveryCellOfTheShopStepsToItsOutcome(t *testing.T) {
 		}
 		end := views[len(views)-1]
 		require.Contains(t, end.Status, end.Outcome, address)
-		require.Equal(t, result == "holds", end.Outcome == "✓ The data is right", address)
+		if result != shopcheck.NotApplicable.String() {
+			require.Equal(t, result == "holds", end.Outcome == "✓ The data is right", address)
+		}
 		require.False(t, c.scrollsSideways(), address)
 	}
 	require.Empty(t, c.console)

@@ -35,12 +35,14 @@ func TestShopCell(t *testing.T) {
 		want                         []string
 	}{
 		{"en", "stage3", "slow", []string{
-			`href="#case=slow&amp;handler=stage3">BROKEN`, "make shop HANDLER=stage3 CASE=slow",
+			`href="#case=slow&amp;handler=stage3">twice`, "make shop HANDLER=stage3 CASE=slow",
 			"func SellWithLock(", "func Sell(", "A: SET lock:{stock} NX PX 10s", "B: commit → stock 0, sold 1",
 			"× 2 tickets sold, but there was only 1",
 		}},
 		{"en", "mutex", "slow", []string{"mu.Lock()", `data-calls="Sell"`}},
 		{"en", "script", "failover", []string{"DECR", "Redis loses its last write"}},
+		{"en", "script", "pause", []string{`handler=script">unsold`, "up to 1 fault"}},
+		{"en", "update", "failover", []string{`handler=update">–`}},
 		{"en", "update", "pause", []string{">holds</a>", "right in all 6 runs", "up to 1 expiry, no fault, up to 2 preemptions"}},
 		{"zh", "update", "pause", []string{"长时间暂停（条件更新）", "全部 6 次运行", "最多 2 次抢占", "数据库"}},
 		{"zh", "script", "failover", []string{"Redis 丢失最后一次写入", "× 超卖"}},
