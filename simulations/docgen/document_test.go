@@ -29,7 +29,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/quorum.md":              "race beyond-verdicts",
 		"simulations/docs/redis-configuration.md": "diff",
 		"simulations/docs/slides.md":              "shop-run code picture picture picture code picture shop-run sql shop-run",
-		"simulations/shop/README.md":              "code shop-exercises code shop-run sql code shop-run shop-table",
+		"simulations/shop/README.md":              "code shop-exercises code shop-run sql code shop-run shop-table code",
 		"simulations/shop/job.md":                 "code starter-run code",
 		"simulations/shop/payment.md":             "code starter-run code sql",
 		"stage1_setnx/README.md":                  "code code race code race broken-races",
