@@ -12,6 +12,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/shop"
@@ -35,6 +36,7 @@ func endRequests(t *testing.T, pg *pgtest.Server, h shopcheck.Handler) {
 			require.Empty(t, damage)
 		}
 	})
+	t.Run("reply of Redis", func(t *testing.T) { cancelAfterReply(t, pg, h) })
 	if h.StockInRedis { // its only statement is its commit
 		return
 	}
@@ -112,6 +114,23 @@ func cancelDuringCommit(t *testing.T, pg *pgtest.Server, h shopcheck.Handler, st
 	results := []error{ann, <-bobResult}
 	pgtest.Await(t, data.pool, 1, "SELECT 1 FROM tickets WHERE buyer = 'Ann'")
 	return s.Damage(data.outcome(results)), ann
+}
+
+// cancelAfterReply cancels a request when Redis has granted it the lock or the ticket. The data must stay right.
+func cancelAfterReply(t *testing.T, pg *pgtest.Server, h shopcheck.Handler) {
+	s := shopcheck.Situation{Stock: 1, Requests: shopcheck.Requests("Ann")}
+	data := newStore(t, pg, realredis.Start(t).Client(patient), h, s)
+	request, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	data.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		err := send(ctx, cmds)
+		if !redis.HasErrorPrefix(err, "NOSCRIPT") {
+			cancel()
+		}
+		return err
+	}))
+	err := h.New(0)(request, data.client, newDatabase(data.pool, eventID), s.Requests[0].Order)
+	require.Empty(t, s.Damage(data.outcome([]error{err})))
 }
 
 // An obstacle makes a handler wait for the database until the test ends. pool is that of the handler.
