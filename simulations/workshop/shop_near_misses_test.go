@@ -43,6 +43,17 @@ func sellsAnyway(retries func(error) bool) shopcheck.Buy {
 	})
 }
 
+// afterFailedCommit is a correct handler, until it guesses what the error of a commit means.
+func afterFailedCommit(guess func(context.Context, shop.GuardedDB, error) error) shopcheck.Buy {
+	return func(ctx context.Context, _ *redis.Client, db shop.GuardedDB, order shop.Order) error {
+		err := shop.SellWithConditionalUpdate(ctx, db, order)
+		if err == nil || errors.Is(err, shop.ErrSoldOut) || errors.Is(err, shop.ErrHasTicket) {
+			return err
+		}
+		return guess(ctx, db, err)
+	}
+}
+
 func TestNearMisses(t *testing.T) {
 	for _, c := range []struct {
 		exercise  int
@@ -73,6 +84,11 @@ func TestNearMisses(t *testing.T) {
 		}},
 		{12, "dead-holder", sellsAnyway(func(err error) bool { return err == shop.ErrBusy })},
 		{12, "outage", sellsAnyway(func(err error) bool { return err != shop.ErrBusy && err != shop.ErrSoldOut })},
+		{14, "commit", afterFailedCommit(func(context.Context, shop.GuardedDB, error) error { return nil })},
+		{14, "commit", afterFailedCommit(func(ctx context.Context, db shop.GuardedDB, err error) error {
+			stock, _ := db.Stock(ctx)
+			return errors.Join(err, db.SetStock(ctx, stock+1))
+		})},
 		{14, "pause-click", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
 			return locked(ctx, client, func() error {
 				if has, _ := db.HasTicket(ctx, order.Buyer); has {
