@@ -33,7 +33,7 @@ func SellWithScriptWithoutID(ctx context.Context, client *redis.Client, db DB, o
 	return db.AddTicket(context.WithoutCancel(ctx), order.Buyer)
 }
 
-var reserve = redis.NewScript(`-- reserve.lua: take one ticket for an order, only once.
+var reserve = redis.NewScript(`-- reserve.lua: one ticket per order.
 if redis.call('SISMEMBER', KEYS[2], ARGV[1]) == 1 then
   return 1 -- this order has its ticket already
 end
