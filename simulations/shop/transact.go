@@ -8,7 +8,8 @@ import "context"
 // holder would read the old stock.
 //
 // If the connection breaks during the commit, that happens all the same. So
-// an error does not mean that nothing was stored.
+// an error does not mean that nothing was stored. And a commit that hangs
+// ends only with its connection, so give that a time limit of its own.
 func Transact[T any](ctx context.Context, db Transactor[T], work func(tx T) error) error {
 	txCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
