@@ -76,7 +76,11 @@ func (l *Lab) introduce(e workshop.Exercise) (ending string, err error) {
 		ending = i18n.Sprintf("Your turn: find the mistake in `%s`. For a run that fails, and to test your change: `%s`",
 			l.editedFile(e), commands.Make("next"))
 	}
-	return ending, l.print(optionalBefore(e) + strings.TrimSpace(task) + "\n")
+	task = optionalBefore(e) + strings.TrimSpace(task) + "\n"
+	if l.pager != nil && !l.pager.Fits(markdown.Render(task+"\n"+ending, false)) {
+		l.pause()
+	}
+	return ending, l.print(task)
 }
 
 // optionalBefore explains the gap in the numbers if the exercises just before e are optional.
