@@ -50,7 +50,7 @@ func TestLessonsInABrowser(t *testing.T) {
 	for _, stage := range simulations.Stages() {
 		course = append(course, stage.Name+"/README")
 	}
-	course = append(course, "simulations/shop/README")
+	course = append(course, "simulations/shop/README", "simulations/shop/payment", "simulations/shop/job")
 	for _, ending := range []string{".md", ".zh-CN.md"} {
 		for i, lesson := range course {
 			content, err := os.ReadFile(filepath.Join(root, lesson+ending))

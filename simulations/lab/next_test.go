@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -30,6 +31,11 @@ func newLearner(t *testing.T, lab testLab) *learner {
 	require.NoError(t, err)
 	for _, folder := range append(folders, filepath.Join(lab.Root, "simulations")) {
 		require.NoError(t, os.CopyFS(filepath.Join(root, filepath.Base(folder)), os.DirFS(folder)))
+	}
+	for _, name := range []string{"go.mod", "go.sum"} { // the last two lessons build their starters
+		text, err := os.ReadFile(filepath.Join(lab.Root, name))
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(root, name), text, 0o644))
 	}
 	for _, e := range workshop.All() {
 		_, err := e.Reset(root)
@@ -90,7 +96,7 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 		l := newLearner(t, lab)
 		require.Contains(t, l.next(nil), "sync.Mutex")
 		summary, last := i18n.Text("The end of the course"), ""
-		solution := map[bool]string{false: "\nSummary\n", true: "\n小结\n"}[i18n.Chinese()]
+		solution := regexp.MustCompile(`\n(Summary|小结|The rule of the course|全课总结)\n`)
 		stops := course(bookmark{})
 		var path []int
 		for i, s := range stops {
@@ -106,13 +112,13 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 			require.Contains(t, last, e.Folder+"/"+e.File())
 			require.Equal(t, e.Number == 10 || e.Number == 14, strings.Contains(last, "progress"), "a gap in the numbers is explained")
 			require.Equal(t, e.Number > 1 && !e.IsHandler(), l.changed(e.Number), "the lock is carried to exercise %d", e.Number)
-			require.NotContains(t, last+l.next(exitStatus(1)), solution)
+			require.NotRegexp(t, solution, last+l.next(exitStatus(1)))
 			l.solve(e.Number)
 			last = l.next(nil)
 			require.Equal(t, []int{e.Number}, l.checked)
-			require.Equal(t, stops[i+1].exercise == nil, strings.Contains(last, solution), last)
+			require.Equal(t, stops[i+1].exercise == nil, solution.MatchString(last), last)
 		}
-		require.Equal(t, []int{1, 2, 3, 4, 5, 10, 11, 14}, path)
+		require.Equal(t, []int{1, 2, 3, 4, 5, 10, 11, 14, 15, 16}, path)
 		again := l.next(nil)
 		require.Contains(t, again, summary)
 		require.True(t, strings.HasSuffix(last, again))
@@ -161,6 +167,9 @@ func TestNextWithAnEarlierBookmark(t *testing.T) {
 		require.Equal(t, []int{optional}, l.checked)
 		require.Equal(t, fmt.Sprint("exercise ", next), readBookmark(l.Root).next)
 	}
+	require.NoError(t, bookmark{next: formerEnd}.save(l.Root))
+	l.next(nil)
+	require.Equal(t, "exercise 15", readBookmark(l.Root).next)
 }
 
 func TestNextAfterAReset(t *testing.T) {

@@ -26,14 +26,21 @@ func TestStage0(t *testing.T) {
 	}
 }
 
-func TestShopLessonAsksBeforeItAnswers(t *testing.T) {
-	lab := newLab(t)
-	first, found := strings.CutSuffix(lab.run(nil, "shop"), lab.run(nil, "shop", "SHOW=change"))
-	require.True(t, found)
-	require.Contains(t, first, "2 tickets sold")
-	require.Contains(t, first, "make exercise9")
-	require.Regexp(t, `(?m)^ +14  `, first)
-	require.NotContains(t, first, "DecrementStock")
+// The only code before the question is Sell, which has no lock, or a starter.
+func TestShopLessonsAskBeforeTheyAnswer(t *testing.T) {
+	root := newLab(t).Root
+	for _, lesson := range []string{"README", paymentLesson, jobLesson} {
+		for _, page := range []string{lesson + ".md", lesson + ".zh-CN.md"} {
+			text, err := os.ReadFile(filepath.Join(root, "simulations", "shop", page))
+			require.NoError(t, err)
+			first, _, found := strings.Cut(string(text), yourTurn)
+			require.True(t, found, page)
+			require.Regexp(t, `[?？]\*\n\n`+ownCommand+`.*make exercise\d`, first, page)
+			for _, code := range regexp.MustCompile(`begin code (\S+)`).FindAllStringSubmatch(first, -1) {
+				require.Regexp(t, `shop\.go:Sell$|\.starter:`, code[1], page)
+			}
+		}
+	}
 }
 
 func TestShopShowsOneCell(t *testing.T) {
