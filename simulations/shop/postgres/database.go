@@ -1,6 +1,7 @@
 // Package postgres checks the ticket shop on real PostgreSQL and Redis servers. It is a module of its own, so that the
 // lab does not depend on pgx. statements.go has the SQL that the pages show, and database.go runs it for the shop's
-// handlers. replay_test.go repeats a run of the model. The folder server has a complete HTTP handler to copy.
+// handlers, and payment.go for a wallet. replay_test.go repeats a run of the model. The folder server has a complete HTTP
+// handler to copy.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package postgres
