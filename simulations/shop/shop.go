@@ -1,5 +1,6 @@
 // Package shop is a ticket shop that shows what a lock is for, and what it cannot do. Start with Sell in this file.
 // database.go lists the queries. The handlers rely on a lock in locked.go, on SQL in guarded.go, and on Lua in script.go.
+// payment.go has the wallet and the provider of exercise 15.
 package shop
 
 import (

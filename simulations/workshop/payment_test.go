@@ -103,16 +103,27 @@ func (c checkout) refunds() error {
 	if _, err := c.debit(nothingMore); err != nil {
 		return err
 	}
-	err := c.pay(c.OrderID)
-	if err == nil {
-		return nil
+	if err := c.pay(c.OrderID); err != nil {
+		return errors.Join(err, c.refund())
 	}
-	return errors.Join(err, shop.Transact(c.ctx, c.wallet, func(tx shop.WalletTx) error {
+	return nil
+}
+
+// undoesAFailedCommit has not paid yet, but another request for its order may have.
+func (c checkout) undoesAFailedCommit() error {
+	if _, err := c.debit(nothingMore); err != nil {
+		return errors.Join(err, c.refund())
+	}
+	return c.pay(c.OrderID)
+}
+
+func (c checkout) refund() error {
+	return shop.Transact(c.ctx, c.wallet, func(tx shop.WalletTx) error {
 		if removed, err := tx.RemoveOrder(c.ctx, c.OrderID); !removed {
 			return err
 		}
 		return tx.Credit(c.ctx, c.Amount)
-	}))
+	})
 }
 
 func (c checkout) debitsEveryRequest() error {
@@ -169,6 +180,7 @@ func TestPaymentAnswers(t *testing.T) {
 		{"only changes the key", checkout.onlyChangesTheKey, "gives-up", unequal(60, 0)},
 		{"known means paid", checkout.knownMeansPaid, "failed-call", unpaid("41")},
 		{"refunds", checkout.refunds, "gives-up", unequal(60, 0)},
+		{"undoes a failed commit", checkout.undoesAFailedCommit, "click-fault", unequal(60, 0)},
 		{"ignores the commit", checkout.ignoresTheCommit, "failed-call", unequal(60, 0)},
 		{"a new key", func(c checkout) error { return c.debitThenPay(rand.Text()) }, "same-order", paidTwice},
 		{"no key", func(c checkout) error { return c.debitThenPay("") }, "same-order", paidTwice},

@@ -1,6 +1,7 @@
 // Package shopcheck runs handlers of the ticket shop on a model of its database, and checks the data. Start with
 // check.go. damage.go says what right data is, database.go and queries.go are the model, and table.go lists the
 // handlers and situations of the lesson's table, and cell.go marks its cells. exercise.go checks the handler of an exercise.
+// The files whose names begin with "payment" are for exercise 15.
 package shopcheck
 
 import (

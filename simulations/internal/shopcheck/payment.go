@@ -23,8 +23,9 @@ func payment() *Application {
 	inTurn := checkouts{funds: 150, orders: [][]string{{"41", "42", "43", "42"}}}
 	click := checkouts{funds: 100, orders: [][]string{{"41"}, {"41"}}}
 	two := checkouts{funds: 100, orders: [][]string{{"41"}, {"42"}}}
-	givesUp, comesBack := one, one
-	givesUp.givesUp, comesBack.comesBack = true, true
+	givesUp := checkouts{funds: 100, orders: one.orders, givesUp: true}
+	comesBack := checkouts{funds: 100, orders: one.orders, comesBack: true}
+	lastClick := checkouts{funds: 100, orders: click.orders, givesUp: true}
 
 	within := func(kinds appcheck.Kinds) appcheck.Bounds { return timed(15*time.Minute, kinds) }
 	overlap, twoFaults := within(0), within(failedCall|crash)
@@ -42,8 +43,7 @@ func payment() *Application {
 			one.situation("redis-error", i18n.Mark("a request or a reply of Redis is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
 			click.situation("double-click", i18n.Mark("the same order twice at once"), overlap),
 			two.situation("two-orders", i18n.Mark("2 orders at once, and money for 1"), overlap),
-			click.situation("click-fault", i18n.Mark("the same order twice, and a fault"), within(failedCall|crash)),
-			two.situation("two-fault", i18n.Mark("2 orders at once, and a fault"), within(failedCall|crash)),
+			lastClick.situation("click-fault", i18n.Mark("a double click, a failure, and no retry"), within(failedCall)),
 		},
 	}
 }

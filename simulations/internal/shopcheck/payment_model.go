@@ -4,11 +4,28 @@ import (
 	"context"
 	"maps"
 	"sync"
+	"time"
 
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
 )
+
+// callWithTimeout is appcheck.Call for an effect that returns no error. Its caller learns of a failure only after a
+// second. Other processes run meanwhile, which would otherwise need a preemption, and many more runs.
+func callWithTimeout(ctx context.Context, description string, effect, abort func()) error {
+	err := appcheck.Call(ctx, description, func() error {
+		effect()
+		return nil
+	}, abort)
+	if err != nil {
+		select {
+		case <-time.After(time.Second):
+		case <-ctx.Done():
+		}
+	}
+	return err
+}
 
 // provider is the model of shop.Provider.
 type provider struct {
@@ -18,17 +35,16 @@ type provider struct {
 }
 
 func (p *provider) Pay(ctx context.Context, payment shop.Payment, key string) error {
-	return appcheck.Call(ctx, i18n.Sprintf("pay order %s", payment.OrderID), func() error {
+	return callWithTimeout(ctx, i18n.Sprintf("pay order %s", payment.OrderID), func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		if key != "" && p.keys[key] {
 			appcheck.StepResult(ctx, i18n.Text("known key"))
-			return nil
+			return
 		}
 		p.keys[key] = true
 		p.paid[payment.OrderID] += payment.Amount
 		appcheck.StepResult(ctx, i18n.Sprintf("paid %d", payment.Amount))
-		return nil
 	}, nil)
 }
 
@@ -77,9 +93,8 @@ func (w *wallet) Transaction(ctx context.Context, work func(shop.WalletTx) error
 		return err
 	}
 	committing = true
-	return appcheck.Call(ctx, i18n.Text("commit"), func() error {
+	return callWithTimeout(ctx, i18n.Text("commit"), func() {
 		appcheck.StepResult(ctx, i18n.Sprintf("balance %d", tx.end(true)))
-		return nil
 	}, rollBack)
 }
 
