@@ -20,6 +20,7 @@ import (
 )
 
 func TestHandlersWhenARequestEnds(t *testing.T) {
+	t.Parallel()
 	pg := pgtest.Start(t)
 	for _, h := range shopcheck.Handlers() {
 		t.Run(h.Name, func(t *testing.T) { endRequests(t, pg, h) })
@@ -47,6 +48,7 @@ func endRequests(t *testing.T, pg *pgtest.Server, h shopcheck.Handler) {
 
 // This shows that cancelDuringCommit finds the bug that shop.Transact prevents.
 func TestInterruptedCommitSellsTwice(t *testing.T) {
+	t.Parallel()
 	h := handler("interrupted", func(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
 		return shop.SellWithLock(ctx, client, shopcheck.Plain(interruptibleDB{db, ctx}), order)
 	})

@@ -20,6 +20,7 @@ import (
 
 // The table shows only one run for a wrong handler, and none for a right one.
 func TestUnknownCommitsOnRealServers(t *testing.T) {
+	t.Parallel()
 	pg := pgtest.Start(t)
 	s, err := shopcheck.FindSituation("commit")
 	require.NoError(t, err)
@@ -51,6 +52,7 @@ func replayUnknownCommits(t *testing.T, pg *pgtest.Server, h shopcheck.Handler, 
 
 // A replay sends the second attempt itself. Here go-redis does, because its time for the reply has passed.
 func TestGoRedisResendsAScriptAfterAPause(t *testing.T) {
+	t.Parallel()
 	pg := pgtest.Start(t)
 	s := shopcheck.Situation{Stock: 1, Requests: shopcheck.Requests("Ann"), Bounds: shopcheck.Within(0, 0)}
 	for name, tickets := range map[string]int{"script": 0, "script-id": 1} {

@@ -51,7 +51,7 @@ func (c *breakableConn) Write(message []byte) (int, error) {
 	defer c.mu.Unlock()
 	c.message = slices.Clone(message)
 	*broken <- c
-	return len(message), nil
+	return len(message), c.SetReadDeadline(time.Now()) // after a slow write, pgx is reading already
 }
 
 func (c *breakableConn) Read(reply []byte) (int, error) {

@@ -113,7 +113,7 @@ func (r *realRun) follow(i int) {
 	case trace.Carried:
 		r.executeCommand(i)
 	case trace.Lost:
-		if e.Call == "" {
+		if e.Command.Name != "" {
 			r.loseRequest(e)
 		} else {
 			r.hangUp(r.breakAt(e))
