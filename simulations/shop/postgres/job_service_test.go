@@ -3,6 +3,7 @@
 package postgres
 
 import (
+	"context"
 	"database/sql"
 	"net/http"
 	"net/http/httptest"
@@ -47,12 +48,20 @@ func newJobService(t *testing.T, pg *pgtest.Server, application string) *jobServ
 	return s
 }
 
-// startInstance starts a process that calls the job once.
+// startInstance starts a process that calls the job once. It is killed if it hangs.
 func (s *jobService) startInstance() *exec.Cmd {
-	cmd := exec.CommandContext(s.t.Context(), os.Args[0], "-test.run=^TestJobOnRealServers$")
+	ctx, cancel := context.WithTimeout(s.t.Context(), limit)
+	s.t.Cleanup(cancel)
+	cmd := exec.CommandContext(ctx, os.Args[0], "-test.run=^TestJobOnRealServers$")
 	cmd.Env = s.environment
 	require.NoError(s.t, cmd.Start())
 	return cmd
+}
+
+// awaitError requires that the job of an instance returns an error by itself.
+func (s *jobService) awaitError(instance *exec.Cmd) {
+	require.Error(s.t, instance.Wait())
+	require.Equal(s.t, 1, instance.ProcessState.ExitCode())
 }
 
 // callOnce requires that a call of the job succeeds.

@@ -44,22 +44,22 @@ var jobFaults = []struct {
 	{"the connection to the receiver breaks", 2, 2, func(s *jobService, first *exec.Cmd) {
 		s.build.answer()
 		s.deliver.breakConnection()
-		require.Error(s.t, first.Wait())
+		s.awaitError(first)
 	}},
 	{"the connection to PostgreSQL breaks", 2, 2, func(s *jobService, first *exec.Cmd) {
 		defer s.blockRecord()()
 		pgtest.Exec(s.t, s.pool, "SELECT pg_terminate_backend(pid) FROM ("+pgtest.Blocked+") AS blocked", s.application)
-		require.Error(s.t, first.Wait())
+		s.awaitError(first)
 	}},
 	{"Redis is killed", 2, 1, func(s *jobService, first *exec.Cmd) {
 		s.redis.Kill()
 		s.redis.Restart()
-		require.Error(s.t, first.Wait(), "the watchdog stops the work")
+		s.awaitError(first) // the watchdog stops the work
 		s.deliver.answer()
 	}},
 	{"cancelled before the delivery", 2, 1, func(s *jobService, first *exec.Cmd) {
 		require.NoError(s.t, first.Process.Signal(syscall.SIGTERM))
-		require.Error(s.t, first.Wait())
+		s.awaitError(first)
 		s.deliver.answer()
 	}},
 	{"cancelled while it stores the record", 1, 1, func(s *jobService, first *exec.Cmd) {
