@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/docgen"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/realredis"
@@ -66,7 +67,7 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	if !slices.Contains([]string{"", "change", "more"}, show) {
 		return i18n.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson\nSHOW=more shows its optional part", show)
 	}
-	text, err := l.lessonText(folder, page)
+	text, err := l.lessonText(folder, page, show == "change")
 	if err != nil {
 		return err
 	}
@@ -103,9 +104,14 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	return l.printSections(solution)
 }
 
-// lessonText returns a page with new runs of its races. It names files from the working folder.
-func (l *Lab) lessonText(folder, page string) (string, error) {
-	text, err := l.documents().Page(filepath.Join(folder, page), l.Language)
+// lessonText returns a page with new runs of its races. It names files from the working folder. With onlySolution, it
+// leaves out the run of a starter in the first part, which takes seconds to build.
+func (l *Lab) lessonText(folder, page string, onlySolution bool) (string, error) {
+	documents := l.documents()
+	if onlySolution {
+		documents.Blocks["starter-run"] = docgen.Block{Args: 1, Write: func([]string) (string, error) { return "", nil }}
+	}
+	text, err := documents.Page(filepath.Join(folder, page), l.Language)
 	if err != nil {
 		return "", l.showIfUnexpected(err)
 	}

@@ -51,7 +51,7 @@ func (l *Lab) goOn(stage string, check checker) error {
 
 // beginLesson prints a lesson up to its question, and returns what the reader does then.
 func (l *Lab) beginLesson(lesson, next stop) (ending string, err error) {
-	problem, solution, err := l.guidedLesson(lesson.lesson)
+	problem, solution, err := l.guidedLesson(lesson.lesson, false)
 	if err != nil {
 		return "", err
 	}
@@ -145,7 +145,7 @@ func (l *Lab) checkStop(stops []stop, check checker, lines int) (ending string, 
 		}
 		ending = carried + "\n\n" + ending
 	}
-	_, solution, err := l.guidedLesson(stops[0].lesson)
+	_, solution, err := l.guidedLesson(stops[0].lesson, true)
 	if err != nil {
 		return "", err
 	}
@@ -167,8 +167,9 @@ func (l *Lab) carry(from stop, solved userlock.Files, to workshop.Exercise) (str
 		l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))), err
 }
 
-// guidedLesson returns the two parts of a lesson without the commands that make next replaces.
-func (l *Lab) guidedLesson(lesson string) (problem, solution string, err error) {
+// guidedLesson returns the two parts of a lesson without the commands that make next replaces. With onlySolution,
+// the first part may be incomplete.
+func (l *Lab) guidedLesson(lesson string, onlySolution bool) (problem, solution string, err error) {
 	l.showBusy(i18n.Text("running the races of the lesson"))
 	folder, page := "simulations/shop", "README.md"
 	switch lesson {
@@ -187,7 +188,7 @@ func (l *Lab) guidedLesson(lesson string) (problem, solution string, err error) 
 			return "", "", err
 		}
 	}
-	text, err := l.lessonText(folder, page)
+	text, err := l.lessonText(folder, page, onlySolution)
 	if err != nil {
 		return "", "", err
 	}

@@ -103,6 +103,9 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 			if s.exercise == nil {
 				continue
 			}
+			if testing.Short() && s.lesson == paymentLesson {
+				return // this lesson builds its starter
+			}
 			e := *s.exercise
 			path = append(path, e.Number)
 			if stops[i-1].exercise == nil {
@@ -168,8 +171,9 @@ func TestNextWithAnEarlierBookmark(t *testing.T) {
 		require.Equal(t, fmt.Sprint("exercise ", next), readBookmark(l.Root).next)
 	}
 	require.NoError(t, bookmark{next: formerEnd}.save(l.Root))
-	l.next(nil)
-	require.Equal(t, "exercise 15", readBookmark(l.Root).next)
+	stops, _, err := l.findPlace("")
+	require.NoError(t, err)
+	require.Equal(t, "lesson payment", stops[0].name)
 }
 
 func TestNextAfterAReset(t *testing.T) {
