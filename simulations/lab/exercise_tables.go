@@ -47,7 +47,7 @@ func situationTable([]string) (string, error) {
 	var names []string
 	triedBy := map[string][]string{}
 	for _, e := range shopcheck.Exercises() {
-		if e.Own != nil { // make exercise15 SHOW=all describes its situations
+		if e.Own != nil { // its names have other meanings
 			continue
 		}
 		for _, s := range e.Situations() {

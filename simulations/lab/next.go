@@ -73,7 +73,7 @@ func (l *Lab) introduce(e workshop.Exercise) (ending string, err error) {
 	}
 	ending = l.toEdit(e)
 	if e.IsHandler() {
-		ending = i18n.Sprintf("Your turn: find the mistake in `%s`. For a run that fails, and to test your change: `%s`",
+		ending = i18n.Sprintf("Your turn: find what is wrong in `%s`. For a run that fails, and to test your change: `%s`",
 			l.editedFile(e), commands.Make("next"))
 	}
 	task = optionalBefore(e) + strings.TrimSpace(task) + "\n"
