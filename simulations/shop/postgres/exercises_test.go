@@ -18,6 +18,7 @@ import (
 )
 
 func TestStartersOnRealServers(t *testing.T) {
+	t.Parallel()
 	forEachExercise(t, ".starter", func(pg *pgtest.Server, e shopcheck.Exercise, h shopcheck.Handler) {
 		s, err := e.FindSituation(e.FailsIn)
 		require.NoError(t, err)
@@ -30,6 +31,7 @@ func TestStartersOnRealServers(t *testing.T) {
 
 // One test has all checks of the answers, because each rebuild takes seconds.
 func TestAnswersOnRealServers(t *testing.T) {
+	t.Parallel()
 	forEachExercise(t, ".answer", func(pg *pgtest.Server, e shopcheck.Exercise, h shopcheck.Handler) {
 		t.Run(h.Name+"/fifty buyers", func(t *testing.T) { sellToFifty(t, pg, h) })
 		t.Run(h.Name+"/ended request", func(t *testing.T) { endRequests(t, pg, h) })

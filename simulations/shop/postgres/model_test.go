@@ -13,6 +13,7 @@ import (
 )
 
 func TestCounterexamplesOnRealServers(t *testing.T) {
+	t.Parallel()
 	pg := pgtest.Start(t)
 	found := 0
 	for _, h := range shopcheck.Handlers() {
