@@ -128,15 +128,15 @@ func TestCorrectTwinsThatWait(t *testing.T) {
 }
 
 func TestAssumptionsAboutTheWatchdog(t *testing.T) {
-	const repeat, useLock, keepContext = "repeat an Unlock", "use Lock for long work", "context passed to TryLock"
+	const useLock, keepContext = "use Lock for long work", "context passed to TryLock"
 	for lock, assumed := range map[string][]string{
 		"":                             nil,
-		"watchdog":                     {repeat},
-		"watchdog; keeps the context":  {repeat, keepContext},
-		"waits; watchdog after a wait": {repeat, useLock},
+		"watchdog":                     nil,
+		"watchdog; keeps the context":  {keepContext},
+		"waits; watchdog after a wait": {useLock},
 	} {
 		c := concludeWithoutRules(sessionFor(t, lock))
-		for _, words := range []string{repeat, useLock, keepContext} {
+		for _, words := range []string{useLock, keepContext} {
 			require.Equal(t, slices.Contains(assumed, words), strings.Contains(strings.Join(c.Assumptions, " "), words), "%s: %s", lock, words)
 		}
 		requireModest(t, c)

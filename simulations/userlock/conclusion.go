@@ -25,6 +25,7 @@ type Conclusion struct {
 	Races        []Finding
 	ServerRaces  []Finding // on the server of REDIS_URL
 	Explorations []Finding // with all promises; after a violation, again without the broken one
+	Sequences    []Finding // of calls; likewise
 	Rules        []Finding // of the contract
 	Violations   []Finding // the worst one for each promise in Broken
 
@@ -67,6 +68,8 @@ func (j Judged) Conclude(lock Lock) Conclusion {
 func (c *Conclusion) sortFindings() {
 	for _, f := range c.Findings {
 		switch {
+		case f.Sequences:
+			c.Sequences = append(c.Sequences, f)
 		case f.OnServer:
 			c.ServerRaces = append(c.ServerRaces, f)
 		case f.Race != "":
@@ -89,7 +92,7 @@ func (c Conclusion) lastExploration() (last Finding) {
 // worstViolations returns a violation for each broken promise, the worst first. Of two that are equally bad, it prefers
 // one that can be replayed, and then that of an exploration, which is the simplest run.
 func (c Conclusion) worstViolations() (worst []Finding) {
-	all := slices.Concat(c.Explorations, c.Races, c.ServerRaces)
+	all := slices.Concat(c.Explorations, c.Races, c.ServerRaces, c.Sequences)
 	if c.Crash != "" {
 		all = append(all, Finding{Race: c.Last().Race, Verdict: verdict.Broken, Invariant: judge.Sound,
 			Cause: c.Cause, Message: c.Crash, Story: c.Crash + "\n"})

@@ -101,8 +101,8 @@ func (j *Judged) processEnded(e exit) (canContinue bool) {
 	return true
 }
 
-// Finding is the result of one step: a race, an exploration, or rules of the contract. The child process
-// returns it as JSON.
+// Finding is the result of one step: a race, an exploration, sequences of calls, or rules of the contract. The child
+// process returns it as JSON.
 type Finding struct {
 	Step    string
 	Verdict verdict.Verdict // "": the step has not finished
@@ -113,6 +113,7 @@ type Finding struct {
 	Race       string           // its name
 	OnServer   bool             // the race runs in real time: on the server of REDIS_URL, or for a program on one that the judge has started
 	Bounds     *explorer.Bounds // of an exploration
+	Sequences  bool             // short sequences of calls, or one that is replayed
 	Group      int              // the Number of a RuleGroup
 	RuleName   string           // of a single rule of the contract
 	Convention bool             // the rule is a convention of this project's locks, and not a general one
@@ -122,9 +123,10 @@ type Finding struct {
 
 	Lease     time.Duration     // that the lock sets for world.TTL; 0: that TTL
 	Rules     int               // checked
-	Schedules int               // executed
+	Schedules int               // executed, or sequences
+	Length    int               // all sequences of up to so many steps were tried
 	Commands  int               // sent in the run
-	Checked   []judge.Invariant // promises that an exploration has checked
+	Checked   []judge.Invariant // promises that an exploration or the sequences have checked
 
 	// These explain a verdict other than Holds.
 	Invariant judge.Invariant // that is broken; "": a rule of the contract
@@ -163,7 +165,7 @@ func (f Finding) Title() string {
 	return i18n.Lookup(f.Step)
 }
 
-// Replay returns the race or the schedule that repeats the run; "" if there is none.
+// Replay returns the race, the schedule or the sequence that repeats the run; "" if there is none.
 func (f Finding) Replay() string {
 	if f.Race == "" && f.Run != nil {
 		return f.Run.Schedule

@@ -140,9 +140,6 @@ func (c Conclusion) assumptions() []string {
 	if slices.Equal(c.Renews, []string{"Lock"}) {
 		sentences = append(sentences, i18n.Text("Callers use Lock for long work, because TryLock starts no watchdog."))
 	}
-	if c.Renews != nil {
-		sentences = append(sentences, i18n.Text("Callers repeat an Unlock that fails. Otherwise, the watchdog may keep the lock for ever."))
-	}
 	if c.BoundToContext {
 		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because the watchdog ends with it."))
 	}
