@@ -29,6 +29,9 @@ type Bounds struct {
 	// ExcuseDelays has promises for which a delay of up to one TTL is no violation, so that it cannot hide a worse one.
 	ExcuseDelays []judge.Invariant
 
+	// UnlockOnce makes the processes ignore an error of Unlock, as with defer. Otherwise, they call it a second time.
+	UnlockOnce bool
+
 	// OnlyPauses limits the faults to pauses: of a process, after Redis has executed its command.
 	OnlyPauses bool
 

@@ -51,12 +51,23 @@ func (s *session) replayStep() step {
 			}
 		}
 	}
-	all := []explorer.Bounds{s.Bounds}
-	if s.Bounds.Check != nil { // a delay would hide a worse violation: see nextBounds
-		all = append(all, s.Bounds)
-		all[0].ExcuseDelays = s.Bounds.Check
+	return s.singleStep(s.boundsOfReplay())
+}
+
+// boundsOfReplay returns the bounds within which the judge, or make explore, may have found a schedule.
+func (s *session) boundsOfReplay() (all []explorer.Bounds) {
+	variants := []explorer.Bounds{s.Bounds}
+	if s.traits.Renews != nil { // see firstBounds
+		variants = append(variants, s.Bounds)
+		variants[0].UnlockOnce = true
 	}
-	return s.singleStep(all)
+	if s.Bounds.Check != nil { // a delay would hide a worse violation: see nextBounds
+		for _, bounds := range variants {
+			bounds.ExcuseDelays = bounds.Check
+			all = append(all, bounds)
+		}
+	}
+	return append(all, variants...)
 }
 
 func (s *session) whyNoSchedules() string {

@@ -44,13 +44,15 @@ func (s *session) exploreAllBreaks(Finding) Finding {
 	}
 }
 
-// firstBounds leaves a third of the commands for explorations after the first.
+// firstBounds leaves a third of the commands for explorations after the first. A second Unlock would hide a watchdog that
+// outlives a failed one. Without a watchdog, it hides nothing, and may show more.
 func (s *session) firstBounds() explorer.Bounds {
 	bounds := s.Bounds
 	if bounds.Check == nil {
 		bounds.Check = judge.Promises(s.subject)
 	}
 	bounds.OnlyCrashes = judge.OnlyCrashes(s.subject, bounds.Check)
+	bounds.UnlockOnce = s.traits.Renews != nil
 	bounds.MaxStates = cmp.Or(bounds.MaxStates, maxStates)
 	bounds.MaxCommands = (bounds.MaxCommands*2 + 2) / 3
 	return bounds

@@ -194,6 +194,9 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 	if stop == nil {
 		return errors.New("not held")
 	}
+	if l.has("stops after the release") {
+		return l.releaseThenStop(ctx, token, stop)
+	}
 	stop()
 	l.dawdle()
 	if l.has("looks, then deletes") && l.client.Get(ctx, l.key).Val() != token {
@@ -203,6 +206,23 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 		return l.client.Del(ctx, l.key).Err()
 	}
 	return l.client.Eval(context.WithoutCancel(ctx), releaseScript, []string{l.key}, token).Err()
+}
+
+// releaseThenStop forgets the watchdog only if its second command fails.
+func (l *flawedLock) releaseThenStop(ctx context.Context, token string, stop func()) error {
+	if err := l.client.Get(ctx, l.key).Err(); err != nil {
+		stop()
+		return err
+	}
+	err := l.client.Eval(ctx, releaseScript, []string{l.key}, token).Err()
+	if err == nil {
+		stop()
+		return nil
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.stop = stop // for a caller who tries again
+	return err
 }
 
 type flawedWaiter struct{ *flawedLock }

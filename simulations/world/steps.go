@@ -1,6 +1,7 @@
 package world
 
 import (
+	"slices"
 	"time"
 
 	"redislocklab/simulations/internal/faults"
@@ -82,6 +83,10 @@ func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 		return false
 	}
 	resumed = s.sendRemaining(s.Stretched(lease))
+	if resumed && s.ownerFailedToUnlock() {
+		s.sendRemaining(s.Stretched(lease + time.Second)) // a watchdog that has outlived the call may keep the lock for ever
+		s.judge.NotReleased()
+	}
 	s.Advance(lease + time.Second)
 	s.judge.NotReleased()
 	for _, a := range s.actors {
@@ -91,6 +96,14 @@ func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 		}
 	}
 	return resumed
+}
+
+// ownerFailedToUnlock reports whether the lock has an owner whose Unlock has returned an error.
+func (s *Steps) ownerFailedToUnlock() bool {
+	owner := s.judge.Owner()
+	return owner != nil && slices.ContainsFunc(s.Trace(), func(e trace.Event) bool {
+		return e.Kind == trace.Failed && e.Actor == owner.Name && e.Call == "Unlock"
+	})
 }
 
 // sendRemaining lets the processes send their remaining commands for a lease, but not without end at one instant.
