@@ -12,7 +12,8 @@
 //   - execute.go makes the commands steps of a run, unless guard.go rejects them.
 //   - upstream.go gives each connection a link (link.go) to the server, whose replies reply.go reads.
 //   - scripts.go and held_locks.go keep what outlives a run.
-//   - history.go and isolation.go keep runs independent, and own_clock.go notices timestamps.
+//   - history.go and isolation.go keep runs independent.
+//   - own_clock.go notices timestamps, shifted_clock.go replaces them, and check_clock.go finds out whether they matter.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package external
@@ -97,6 +98,9 @@ func (p *Program) subjectOf(number int) locks.Subject {
 		}
 		frames.AwaitProgram(func() { h.process = p.acquireFor(number, name) })
 		h.execute = (&simulation{server: newUpstream(client, name), process: h.process}).execute
+		if p.clock.use().harmless {
+			h.process.shifted.set(reproducible)
+		}
 		h.create(name)
 		return h.offers.simulated().locker(h)
 	}}

@@ -23,10 +23,34 @@ func TestTimestampsShowTheOwnClock(t *testing.T) {
 		"another number":      {func(t time.Time) any { return t.Unix() + 1e6 }, false},
 		"an address":          {func(t time.Time) any { return fmt.Sprint("192.168.100.", t.Second()) }, false},
 	} {
-		clock := ownClock{now: now}
+		clock := ownClock{start: now, now: now}
 		for _, at := range []time.Time{now, now.Add(time.Second)} {
-			clock.observe(&request{commands: [][]string{{"set", "key", fmt.Sprint(test.argument(at))}}})
+			clock.observe("set", fmt.Sprint(test.argument(at)), unchanged)
 		}
-		require.Equal(t, test.want, clock.isRead(), name)
+		require.Equal(t, test.want, clock.use().read, name)
+	}
+}
+
+func TestProcessReadsItsOwnTimestampsAsItSentThem(t *testing.T) {
+	now := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+	bulkString := func(text string) any { return encoded(fmt.Sprintf("$%d\r\n%s\r\n", len(text), text)) }
+	for sent, want := range map[string][2]string{ // a week ago, and in the simulation
+		"1772366400":                 {"1771761600", "1000000000"},
+		"a:1772366400123:b":          {"a:1771761600123:b", "a:1000000000000:b"},
+		"1772366400123456":           {"1771761600123456", "1772366400123456"},
+		"1772366400.25":              {"1771761600.25", "1772366400.250000"},
+		"2026-03-01T12:00:00.123Z":   {"2026-02-22T12:00:00.123Z", "2000-01-01T00:00:00Z"},
+		"2026-03-01 12:00:00.123456": {"2026-02-22 12:00:00.123456", "2026-03-01 12:00:00.123456"},
+		"9876543210":                 {"9876543210", "9876543210"},
+	} {
+		for i, shift := range []shift{weekAgo, reproducible} {
+			var shifted shiftedClock
+			shifted.set(shift)
+			stored := shifted.toServer([][]string{{"set", "key", sent}}, &ownClock{start: now, now: now})[0][2]
+			require.Equal(t, want[i], stored)
+			replies := []any{bulkString(stored)}
+			shifted.toProgram(replies)
+			require.Equal(t, bulkString(sent), replies[0])
+		}
 	}
 }

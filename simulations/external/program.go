@@ -47,6 +47,7 @@ type process struct {
 	locks   heldLocks
 	scripts scripts
 	history history
+	shifted shiftedClock
 
 	// All processes of a program share these.
 	isolation *isolation
@@ -135,7 +136,7 @@ func (p *process) execute(r *request, run func() reply) {
 		r.answer <- runIsOver
 		return
 	}
-	p.clock.observe(r)
+	r.commands = p.shifted.toServer(r.commands, p.clock)
 	p.mu.Lock()
 	p.pending[r] = true
 	p.mu.Unlock()
@@ -144,6 +145,7 @@ func (p *process) execute(r *request, run func() reply) {
 	delete(p.pending, r)
 	p.mu.Unlock()
 	p.progress.Add(1)
+	p.shifted.toProgram(answer.values)
 	if answer.err != "" || answer.disconnect {
 		p.history.commandFailed()
 	}
@@ -162,6 +164,7 @@ const maxAfterRun = 20
 func (p *process) finishCall(answer func(*request) reply) bool {
 	p.inRun.Store(false)
 	p.inRealTime.Store(false)
+	p.shifted.set(nil)
 	if p.stopServing != nil {
 		p.stopServing()
 		p.stopServing = nil

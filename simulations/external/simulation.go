@@ -31,8 +31,8 @@ func (s *simulation) waitForResult(ctx context.Context) (result string) {
 		select {
 		case r := <-p.requests:
 			p.execute(r, func() reply { return execute(ctx, s.server, r) })
-			if p.clock.isRead() {
-				RefuseSimulation(ownClockFeature)
+			if use := p.clock.use(); use.read && !use.harmless { // CheckClock has not seen these timestamps
+				p.clock.refuseSimulation()
 			}
 		case result := <-p.results:
 			p.refuseIfFailed()

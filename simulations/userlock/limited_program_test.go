@@ -56,6 +56,7 @@ func (p *limitedProgram) execute(ctx context.Context, call string) (result strin
 			_ = p.unlock(ctx)
 		}
 		p.key, p.token, p.held = "lock:"+argument, rand.Text(), p.held && p.has("remembers the holder")
+		p.token = p.withTime(p.token)
 		if p.has("blpop") {
 			return "ok lock", nil
 		}
@@ -66,6 +67,19 @@ func (p *limitedProgram) execute(ctx context.Context, call string) (result strin
 	acquired, err := p.wait(ctx, ttl*time.Millisecond, time.Now().Add(limit*time.Millisecond))
 	p.held = p.held || acquired
 	return strconv.FormatBool(acquired), err
+}
+
+// withTime returns a token with the time in it, if a word asks for that.
+func (p *limitedProgram) withTime(random string) string {
+	switch now := time.Now(); {
+	case p.has("nanoseconds as token"):
+		return fmt.Sprint(now.UnixNano())
+	case p.has("seconds as token"):
+		return fmt.Sprint(now.Unix())
+	case p.has("times in token"):
+		return fmt.Sprintf(`{"owner":%q,"since":%q,"until":%d}`, random, now.Format(time.RFC3339), now.Add(time.Minute).Unix())
+	}
+	return random
 }
 
 func (p *limitedProgram) wait(ctx context.Context, ttl time.Duration, end time.Time) (bool, error) {
@@ -101,6 +115,13 @@ func (p *limitedProgram) try(ctx context.Context, ttl time.Duration) (bool, erro
 		expiry = []any{"pxat", time.Now().Add(ttl).UnixMilli()}
 	case p.has("lease in the value"):
 		return p.takeOver(ctx, ttl)
+	case p.has("time in another key"):
+		p.Set(ctx, "last attempt", time.Now().UnixMilli(), 0)
+	case p.has("removes an old lock"):
+		if since, err := p.Get(ctx, "since").Int64(); err == nil && time.Since(time.UnixMilli(since)) > time.Hour {
+			p.Del(ctx, p.key)
+		}
+		p.Set(ctx, "since", time.Now().UnixMilli(), ttl)
 	case p.has("shouts"):
 		fmt.Print(noise)
 		return false, errors.New(noise)

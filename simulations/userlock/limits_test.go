@@ -93,6 +93,31 @@ func TestProgramBeyondTheSimulation(t *testing.T) {
 	}
 }
 
+func TestTimestampsThatDecideNothingAreSimulated(t *testing.T) {
+	conclude := func(words string) Conclusion {
+		lock := programWith(t, limitedPrefix+words)
+		lock.Bounds = explorer.Bounds{}
+		return concludeLock(t, lock)
+	}
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	for _, words := range []string{"nanoseconds as token", "times in token", "time in another key"} {
+		c := conclude(words)
+		require.Empty(t, c.RealTime, words)
+		require.Equal(t, verdict.Holds, c.Verdict, "%s: %s", words, c.Reason)
+		require.Equal(t, verdict.Holds, c.lastExploration().Verdict, words)
+	}
+}
+
+func TestTimestampThatAffectsTheLockIsNamed(t *testing.T) {
+	t.Setenv("PATH", t.TempDir()) // without a redis-server, the races take no time
+	for _, words := range []string{"seconds as token", "removes an old lock", "times in token; absolute expiry"} {
+		c := concludeLock(t, programWith(t, limitedPrefix+words))
+		require.Regexp(t, `"\d{10,13}" in SET`, c.RealTime, words)
+	}
+}
+
 func TestProgramWithLeaseInValueIsNotJudged(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
