@@ -156,12 +156,13 @@ var table = []Command{
 	},
 
 	{
-		Group: yourLock, Name: "judge", Target: "judge", Args: []Arg{theirs, "ACTORS", "EXPIRIES", "FAULTS", "PROMISES", "FORMAT", "RULES"}, Required: 1, Endless: true,
+		Group: yourLock, Name: "judge", Target: "judge", Args: []Arg{theirs, "ACTORS", "EXPIRIES", "FAULTS", "PROMISES", "FORMAT", "RULES", "SHOW"}, Required: 1, Endless: true,
 		Busy: i18n.Mark("building and testing the lock"),
 		Examples: []Example{
 			{Args: []string{"../my-project/lock"}, Help: i18n.Mark("test your own lock")},
 			{Args: []string{Program("python3 adapter.py")}, Note: i18n.Mark("test a lock in another language")},
 			{Args: []string{Java("com.shop.LabAdapter", "../shop/target/classes:../shop/target/dependency/*")}, Note: i18n.Mark("test a lock in Java")},
+			{Args: []string{"../my-project/lock", "", "", "", "", "", "", "all"}, Note: i18n.Mark("also show the result of each race and rule")},
 			{Args: []string{"../my-project/lock", "", "", "", "", "", "all"}, Note: i18n.Mark("also list the conventions that it breaks")},
 		},
 	}, {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/search"
 	"redislocklab/simulations/locks"
@@ -114,7 +115,7 @@ func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) v
 		case violated:
 			return e.reportViolation(t, violation)
 		case e.irreproducible.Load(): // the steps after it are unexplored
-			return verdict.Report{Verdict: verdict.NotJudged, Reason: irreproducibleReason(e.subject)}
+			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.Irreproducible, Reason: irreproducibleReason(e.subject)}
 		case e.cutShort:
 			return verdict.Report{Verdict: verdict.NotJudged, Reason: i18n.Text(pollsTooOften)}
 		case e.nondeterministic && repetition < repetitions: // another search may see another outcome

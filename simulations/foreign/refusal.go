@@ -1,5 +1,7 @@
 package foreign
 
+import "redislocklab/simulations/internal/cause"
+
 // Refusal is the error for a lock that cannot be judged.
 type Refusal struct {
 	Sentence string // the reason, in the language of the output
@@ -9,6 +11,19 @@ type Refusal struct {
 }
 
 func (r *Refusal) Error() string { return r.Sentence }
+
+// Cause returns "" if no decision depends on the kind of refusal.
+func (r *Refusal) Cause() cause.Cause {
+	switch {
+	case r.Compiler != "":
+		return cause.DoesNotCompile
+	case r.Adapter != "":
+		return cause.NeedsAdapter
+	case r.kind == noSource:
+		return cause.NoSource
+	}
+	return ""
+}
 
 // refusalKind lets tests tell refusals apart without their wording.
 type refusalKind int

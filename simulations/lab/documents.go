@@ -98,7 +98,7 @@ func (l *Lab) judgeOutput(args []string) (string, error) {
 		return "", err
 	}
 	judged, err := l.runLock(lock)
-	return markdown.Fence("text", judgeText(lock, judged.Conclude(lock), false, false)), err
+	return markdown.Fence("text", judgeText(lock, judged.Conclude(lock), detail{}, false)), err
 }
 
 // exploration is what make explore prints, with a picture.

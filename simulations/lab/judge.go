@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/userlock"
@@ -14,10 +15,8 @@ import (
 // notJudged is the exit status if no verdict about a lock is possible.
 const notJudged exitStatus = 2
 
-// judge judges the lock in a folder: args are the folder, the number of processes, expiries and faults, the
-// promises, the format of the result ("json", or "" for text), and which rules the text lists: "all", or "" for
-// those that every lock should keep. Whatever prevents a verdict is part of the result, so that a program finds
-// it there.
+// judge judges a lock of the user, and prints the result as text or as JSON. Whatever prevents a verdict is part of the
+// result, so that a program finds it there.
 func (l *Lab) judge(args arguments) error {
 	format, rules := args.format, args.rules
 	if format != "" && format != "json" {
@@ -28,17 +27,23 @@ func (l *Lab) judge(args arguments) error {
 		fmt.Fprintln(l.Out, i18n.Sprintf("RULES=%.20s is unknown: use RULES=all, or no RULES for the general ones", rules))
 		return notJudged
 	}
+	if args.show != "" && args.show != showAll {
+		fmt.Fprintln(l.Out, i18n.Sprintf("there is no SHOW=%.20s; SHOW=all shows the result of each race and rule", args.show))
+		return notJudged
+	}
 	if format == "json" {
 		i18n.Use("") // programs read it
 	}
+	var judged userlock.Judged
 	lock, err := parseLock(args)
-	if err == nil {
-		err = l.findSource(commands.AnySource)
-	}
 	if err == nil {
 		_, err = realredis.FromEnvironment()
 	}
-	var judged userlock.Judged
+	if err != nil {
+		judged.Cause = cause.InvalidOption
+	} else {
+		err = l.findSource(commands.AnySource)
+	}
 	if err == nil {
 		judged, err = l.runLock(lock)
 	}
@@ -51,7 +56,7 @@ func (l *Lab) judge(args arguments) error {
 	if format == "json" {
 		err = writeJSON(l.Out, lock, result)
 	} else {
-		_, err = fmt.Fprint(l.Out, judgeText(lock, result, rules == "all", l.colours))
+		_, err = fmt.Fprint(l.Out, judgeText(lock, result, detail{steps: args.show == showAll, rules: rules == "all"}, l.colours))
 	}
 	switch {
 	case err != nil:

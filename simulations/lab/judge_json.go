@@ -39,6 +39,7 @@ type (
 		Violations     []jsonViolation      `json:"violations"`
 		Races          []jsonStep           `json:"races"`
 		Explorations   []jsonStep           `json:"explorations"`
+		Sequences      []jsonStep           `json:"sequences"`
 		Rules          []jsonStep           `json:"rules"`
 	}
 
@@ -72,7 +73,7 @@ type (
 		Times  int `json:"times"`
 	}
 
-	// jsonStep is the result of a race, an exploration or a rule of the contract.
+	// jsonStep is the result of a race, an exploration, the sequences of calls or a rule of the contract.
 	jsonStep struct {
 		Race       string            `json:"race,omitempty"`
 		RealServer bool              `json:"real_server,omitempty"`
@@ -82,6 +83,7 @@ type (
 		Promises   []judge.Invariant `json:"promises,omitempty"`
 		Excused    []judge.Invariant `json:"delays_excused,omitempty"`
 		Schedules  int               `json:"schedules,omitempty"`
+		Length     int               `json:"length,omitempty"`
 
 		Verdict verdict.Verdict `json:"verdict"`
 		Reason  string          `json:"reason,omitempty"`
@@ -106,7 +108,8 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 		Methods: orEmpty(c.Methods), Key: c.Key, Kept: orEmpty(c.Kept), Broken: orEmpty(c.Broken),
 		Ignored: orEmpty(c.Ignored), Lease: c.Lease, Watchdog: c.Renews != nil,
 		Tested: orEmpty(c.Tested), NotTested: orEmpty(c.NotTested), Assumptions: orEmpty(c.Assumptions), Advice: orEmpty(c.Guidance),
-		Violations: []jsonViolation{}, Races: jsonSteps(c.Races, c.ServerRaces), Explorations: jsonSteps(c.Explorations), Rules: jsonSteps(c.Rules),
+		Violations: []jsonViolation{}, Races: jsonSteps(c.Races, c.ServerRaces), Explorations: jsonSteps(c.Explorations),
+		Sequences: jsonSteps(c.Sequences), Rules: jsonSteps(c.Rules),
 	}
 	for i, f := range slices.Concat(c.Races, c.ServerRaces) {
 		result.Races[i].NotPromised = !c.Counts(f)
@@ -140,7 +143,7 @@ func jsonSteps(findings ...[]userlock.Finding) []jsonStep {
 	steps := []jsonStep{}
 	for _, f := range slices.Concat(findings...) {
 		step := jsonStep{
-			Race: f.Race, RealServer: f.OnServer, Rule: f.RuleName, Convention: f.Convention, Promises: f.Checked, Schedules: f.Schedules,
+			Race: f.Race, RealServer: f.OnServer, Rule: f.RuleName, Convention: f.Convention, Promises: f.Checked, Schedules: f.Schedules, Length: f.Length,
 			Verdict: f.Verdict, Reason: f.Reason, Promise: f.Invariant, Text: f.Sentence(), Failure: f.Failure(),
 		}
 		switch f.Verdict {

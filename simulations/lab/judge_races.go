@@ -51,9 +51,6 @@ func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
 		text += "\n"
 	}
 	text += everydayTable(c, result)
-	if c.RealTime != "" {
-		text += paragraph(i18n.Sprintf("The lock is judged only in real time, because %s.", c.RealTime))
-	}
 	switch {
 	case hasUncounted && lock.Bounds.Check != nil:
 		text += paragraph(i18n.Text("`*` PROMISES does not include this, so it does not affect the verdict."))

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -11,14 +12,7 @@ import (
 // rulesText lists the general rules that the lock breaks. The conventions of this project take one line, or a list
 // as well if all is set.
 func rulesText(rules []userlock.Finding, all bool) string {
-	var general, conventions ruleGroup
-	for _, f := range rules {
-		if f.Convention {
-			conventions.add(f)
-		} else {
-			general.add(f)
-		}
-	}
+	general, conventions := groupRules(rules)
 	text := i18n.Sprintf("General rules: %s.", general.counts())
 	if general.list != "" {
 		text += "\n\n" + strings.TrimSpace(general.list)
@@ -34,6 +28,26 @@ func rulesText(rules []userlock.Finding, all bool) string {
 		text += "\n" + conventions.list
 	}
 	return text
+}
+
+// rulesNotKept counts the general rules that a lock that holds does not keep; "" if it keeps all.
+func rulesNotKept(rules []userlock.Finding) string {
+	general, _ := groupRules(rules)
+	if general.broken == 0 {
+		return ""
+	}
+	return i18n.Sprintf("General rules: %s, which does not affect the verdict.", general.counts()) + "\n"
+}
+
+func groupRules(rules []userlock.Finding) (general, conventions ruleGroup) {
+	for _, f := range rules {
+		if f.Convention {
+			conventions.add(f)
+		} else {
+			general.add(f)
+		}
+	}
+	return general, conventions
 }
 
 // ruleGroup counts the results of some rules, and lists those that do not hold.
@@ -60,6 +74,9 @@ func (g *ruleGroup) add(f userlock.Finding) {
 			failure = f.Rule + " " + failure
 		}
 		g.list += "- " + i18n.Capitalize(failure) + "\n"
+		if f.Transcript != "" {
+			g.list += markdown.FoldCode(markdown.Fence("text", f.Transcript))
+		}
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 func TestJudgeOutput(t *testing.T) {
 	lab := labWithBuiltStages(t)
 	text := lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0")
-	golden.Require(t, "judge", text)
+	golden.Require(t, "judge", text+"\n"+lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0", "", "", "", "all"))
 	story := text[strings.Index(text, "    clock"):strings.Index(text, "  Consequence")]
 	require.Contains(t, lab.run(nil, "replay-lock", "stage2_owner_token", "AAAtBA")+"\n", story, "a replay must print the same run")
 	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "nonsense"}, false), "no schedule")
@@ -31,6 +31,7 @@ func TestJudgeRefusesBadInputWithStatus2(t *testing.T) {
 	require.Contains(t, lab.run(exitStatus(2), "judge", "stage3_lua", "9"), "ACTORS=9")
 	require.Contains(t, lab.run(exitStatus(2), "judge", "stage3_lua", "", "", "", "safe"), `no promise "safe"`)
 	require.Contains(t, lab.run(exitStatus(2), "judge", "stage3_lua", "", "", "", "", "", "some"), "RULES=some is unknown")
+	require.Contains(t, lab.run(exitStatus(2), "judge", "stage3_lua", "", "", "", "", "", "", "some"), "SHOW=some")
 }
 
 // The reason why a lock cannot be judged is one sentence in the language of the output.
@@ -51,9 +52,8 @@ func TestVerdictLine(t *testing.T) {
 	for want, c := range map[string]userlock.Conclusion{
 		"holds":                    {Verdict: verdict.Holds},
 		"BROKEN: owner-only, told": {Verdict: verdict.Broken, Broken: []judge.Invariant{judge.OwnerOnly, judge.Told}},
-		"Run\n\n  make judge PROGRAM=" + strings.Repeat("x", 70) + "\n\nnot judged": {Verdict: verdict.NotJudged, Reason: "run `make judge PROGRAM=" + strings.Repeat("x", 70) + "`"},
-		"not judged: it waits":                  {Verdict: verdict.NotJudged, Reason: "it waits"},
-		"The lock has two lines.\n\nnot judged": {Verdict: verdict.NotJudged, Reason: "the lock has\ntwo lines"},
+		"not judged: it waits":     {Verdict: verdict.NotJudged, Reason: "it waits"},
+		"not judged":               {Verdict: verdict.NotJudged, Reason: "the lock has\ntwo lines"},
 	} {
 		require.Equal(t, want, verdictLine(c))
 	}
@@ -63,10 +63,10 @@ func TestVerdictLine(t *testing.T) {
 func TestJudgeNamesTheCauseOfSkippedSteps(t *testing.T) {
 	judged := userlock.Judged{Incomplete: true, Crash: "it panics", Findings: []userlock.Finding{{Race: "misdelete", Verdict: verdict.Holds}}}
 	lock := userlock.Lock{Folder: "mine"}
-	ofLock := judgeText(lock, judged.Conclude(lock), false, false)
+	ofLock := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
 	lock = userlock.Lock{Program: "./mine"}
 	judged.Crash, judged.Reason = "", "the program has ended"
-	ofProgram := judgeText(lock, judged.Conclude(lock), false, false)
+	ofProgram := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
 	golden.Require(t, "skipped-steps", ofLock+"\n"+ofProgram)
 }
 
@@ -79,12 +79,14 @@ func TestJudgeShowsVerdictsOfTheServerOnly(t *testing.T) {
 		{Bounds: &explorer.Bounds{Actors: 2}, Checked: []judge.Invariant{judge.OwnerOnly}, Verdict: verdict.NotJudged, Reason: reason},
 		{Race: "misdelete", OnServer: true, Verdict: verdict.Broken, Invariant: judge.OwnerOnly, Story: "A deletes the lock of B\n"},
 	}}
-	text := judgeText(lock, judged.Conclude(lock), false, false)
+	text := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
 	require.Regexp(t, `(?m)^  misdelete .*not judged .*BROKEN$`, text)
 	golden.Require(t, "server-only", text)
 
 	judged.Findings = judged.Findings[:2]
-	require.Equal(t, "mine\n\nnot judged: "+reason+"\n", judgeText(lock, judged.Conclude(lock), false, false))
+	text = judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
+	require.NotContains(t, text, "misdelete")
+	require.True(t, strings.HasSuffix(text, "\nnot judged: "+reason+"\n"), text)
 }
 
 // A program that renews its lease has results only in real time.
@@ -99,7 +101,7 @@ func TestJudgeShowsARaceInRealTime(t *testing.T) {
 			{Race: "overrun", OnServer: true, Verdict: verdict.Broken, Invariant: judge.Exclusion},
 		},
 	}
-	text := judgeText(lock, judged.Conclude(lock), false, false)
+	text := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
 	require.Regexp(t, `(?m)^  race .* in real time$`, text)
 	require.Regexp(t, `(?m)^  misdelete .* –  .* holds$`, text)
 	require.Regexp(t, `(?m)^  overrun .* –  .* BROKEN\*$`, text)
@@ -127,7 +129,8 @@ func TestRaceTableNamesOtherPromises(t *testing.T) {
 func TestRulesText(t *testing.T) {
 	rules := []userlock.Finding{
 		{RuleName: "kept", Verdict: verdict.Holds},
-		{RuleName: "broken", Verdict: verdict.Broken, Rule: "The lock works.", Message: "second Unlock: expected an error, got no error\n", Asked: "contract/common.go:1"},
+		{RuleName: "broken", Verdict: verdict.Broken, Rule: "The lock works.", Message: "second Unlock: expected an error, got no error\n", Asked: "contract/common.go:1",
+			Transcript: "    0s A    Unlock() = nil\n    0s A    Unlock() = nil\n"},
 		{RuleName: "ended", Verdict: verdict.Broken, Rule: "Nothing panics.", Message: "The lock ends the process at lock.go:3:\npanic: no"},
 		{RuleName: "no token", Verdict: verdict.NotOffered, Convention: true},
 		{RuleName: "busy", Verdict: verdict.Broken, Convention: true, Rule: "A call.", Message: "a call: expected ErrBusy, got no error", Asked: "contract/concurrent.go:1"},

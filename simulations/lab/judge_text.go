@@ -14,12 +14,18 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// judgeText is what make judge prints. allRules lists the conventions that the lock does not keep.
-func judgeText(lock userlock.Lock, c userlock.Conclusion, allRules bool, colours markdown.Colours) string {
+// detail says what the text has in addition to the short result.
+type detail struct {
+	steps bool // SHOW=all: the result of each step, and a run for each broken promise
+	rules bool // RULES=all: each rule and convention that the lock does not keep
+}
+
+// judgeText is what make judge prints.
+func judgeText(lock userlock.Lock, c userlock.Conclusion, show detail, colours markdown.Colours) string {
 	if len(c.Findings) == 0 {
 		return withoutRun(c, colours)
 	}
-	return markdown.Render(judgeDetails(lock, c, allRules), colours) + colours.Verdicts(verdictLine(c)) + "\n"
+	return markdown.Render(beforeVerdict(lock, c, show), colours) + ending(c, colours)
 }
 
 // withoutRun explains why there is no run to show: the lock does not compile, ends the process, or cannot be judged.
@@ -31,10 +37,21 @@ func withoutRun(c userlock.Conclusion, colours markdown.Colours) string {
 	case c.Crash != "":
 		text = markdown.Render(runBlock(c.Crash+"\n"), colours) + "\n"
 	}
+	return text + ending(c, colours)
+}
+
+// ending has the advice and the verdict. A reason that does not fit into the last line stands above the advice.
+func ending(c userlock.Conclusion, colours markdown.Colours) (text string) {
+	if c.Verdict == verdict.NotJudged && !reasonFits(c) {
+		text = longReason(c.Reason) + "\n"
+	}
+	for _, sentence := range c.GuidanceInMarkdown() {
+		text += markdown.Render(sentence, colours) + "\n"
+	}
 	return text + colours.Verdicts(verdictLine(c)) + "\n"
 }
 
-// verdictLine is the last line. A reason that does not fit into it stands above.
+// verdictLine is the last line.
 func verdictLine(c userlock.Conclusion) string {
 	switch c.Verdict {
 	case verdict.Broken:
@@ -49,67 +66,79 @@ func verdictLine(c userlock.Conclusion) string {
 		}
 		return c.Verdict.Word()
 	}
-	line := i18n.Sprintf("not judged: %s", c.Reason)
-	if drawing.Width(line) <= markdown.Width && !strings.Contains(line, "\n") {
-		return line
+	if reasonFits(c) {
+		return i18n.Sprintf("not judged: %s", c.Reason)
 	}
-	if before, command, found := strings.Cut(c.Reason, "`"); found && strings.Count(command, "`") == 1 && strings.HasSuffix(command, "`") {
-		// Code at the end of the Markdown gets a line of its own, to be copied.
-		return markdown.Wrap(i18n.Capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n\n" + c.Verdict.Word()
-	}
-	return markdown.Wrap(i18n.Sprintf("%s.", i18n.Capitalize(c.Reason))) + "\n" + c.Verdict.Word()
+	return c.Verdict.Word()
 }
 
-// judgeDetails is everything before the verdict, as Markdown. What explains the verdict comes last, because that
+func reasonFits(c userlock.Conclusion) bool {
+	return drawing.Width(i18n.Sprintf("not judged: %s", c.Reason)) <= markdown.Width && !strings.Contains(c.Reason, "\n")
+}
+
+// longReason returns a reason as a paragraph. A command at its end gets a line of its own, to be copied.
+func longReason(reason string) string {
+	if before, command, found := strings.Cut(reason, "`"); found && strings.Count(command, "`") == 1 && strings.HasSuffix(command, "`") {
+		return markdown.Wrap(i18n.Capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n"
+	}
+	return markdown.Wrap(i18n.Sprintf("%s.", i18n.Capitalize(reason)))
+}
+
+// beforeVerdict is everything before the advice, as Markdown. What explains the verdict comes last, because that
 // is what a terminal shows.
-func judgeDetails(lock userlock.Lock, c userlock.Conclusion, allRules bool) string {
+func beforeVerdict(lock userlock.Lock, c userlock.Conclusion, show detail) string {
 	text := fmt.Sprintf("# %s\n\n", c.Folder)
-	isNotJudged := func(f userlock.Finding) bool { return f.Verdict == verdict.NotJudged }
-	hasResult := func(f userlock.Finding) bool { return !isNotJudged(f) && f.Verdict != verdict.NotOffered }
+	hasResult := func(f userlock.Finding) bool {
+		return f.Verdict != verdict.NotJudged && f.Verdict != verdict.NotOffered
+	}
 	if c.Verdict == verdict.NotJudged && !slices.ContainsFunc(slices.Concat(c.Races, c.ServerRaces), hasResult) {
 		return text // the reason says everything
 	}
-	if c.Races != nil {
-		methods := strings.Join(c.Methods, ", ")
-		if c.Key == "" {
-			text += i18n.Sprintf("Methods: %s.", methods)
-		} else {
-			text += i18n.Sprintf("Methods: %s. Key: `%s`", methods, c.Key)
-		}
-		if c.Lease != "" && c.Verdict != verdict.Holds { // otherwise, the assumptions have it
-			text += "\n\n" + c.Lease
-		}
-		text += "\n\n" + raceTable(lock, c) + "\n"
-	}
-	text += explorations(c)
-	if c.Rules != nil && !slices.ContainsFunc(c.Races, isNotJudged) { // otherwise, most rules are not judged either
-		text += "\n" + rulesText(c.Rules, allRules)
+	text += aboutLock(c)
+	if !c.Unusable() { // otherwise, every step fails in the same way
+		text += stepsText(lock, c, show)
 	}
 	if c.Incomplete {
 		text += paragraph(skippedSteps(lock, c))
 	}
-	notTested := sentenceList(i18n.Text("Not tested:"), c.NotTested)
-	if c.Verdict == verdict.Holds {
-		text += sentenceList(i18n.Text("Tested:"), c.Tested) + notTested + sentenceList(i18n.Text("Assumed:"), c.Assumptions)
-	} else {
-		text += notTested
+	for _, list := range c.Scope() {
+		text += "\n" + list.Heading + "\n- " + strings.Join(list.Sentences, "\n- ") + "\n"
 	}
-	for _, f := range slices.Backward(c.Violations) { // the worst is next to the advice
-		text += "\n" + violationText(lock, c, f)
+	return text + violationsText(lock, c, show) + "\n"
+}
+
+// aboutLock says what the judge has found out about the lock, and how it has run it.
+func aboutLock(c userlock.Conclusion) (text string) {
+	switch methods := strings.Join(c.Methods, ", "); {
+	case c.Key != "":
+		text = paragraph(i18n.Sprintf("Methods: %s. Key: `%s`", methods, c.Key))
+	case methods != "":
+		text = paragraph(i18n.Sprintf("Methods: %s.", methods))
 	}
-	text += "\n"
-	for _, sentence := range c.GuidanceInMarkdown() {
-		text += sentence + "\n\n"
+	if c.Lease != "" && c.Verdict != verdict.Holds { // otherwise, the assumptions have it
+		text += paragraph(c.Lease)
+	}
+	if c.RealTime != "" {
+		text += paragraph(i18n.Sprintf("The lock is judged only in real time, because %s.", c.RealTime))
 	}
 	return text
 }
 
-// sentenceList returns a list with a heading; "" if it is empty.
-func sentenceList(heading string, sentences []string) string {
-	if len(sentences) == 0 {
-		return ""
+// violationsText shows the worst violation, next to the advice. Before it, it names or shows the others.
+func violationsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text string) {
+	shown := c.Violations
+	if len(shown) > 1 && !show.steps {
+		var others []string
+		for _, f := range shown[1:] {
+			others = append(others, fmt.Sprintf("%s (%s)", f.Invariant, f.Consequence().Word()))
+		}
+		text = paragraph(i18n.Sprintf("This is the worst violation. The lock also breaks %s.", strings.Join(others, ", ")))
+		shown = shown[:1]
 	}
-	return "\n" + heading + "\n- " + strings.Join(sentences, "\n- ") + "\n"
+	for _, f := range slices.Backward(shown) {
+		text += "\n" + violationText(lock, c, f)
+	}
+	return text
 }
 
 // paragraph returns a text after an empty line.
@@ -138,45 +167,6 @@ func skippedSteps(lock userlock.Lock, c userlock.Conclusion) string {
 		return i18n.Text("The judge has skipped the remaining steps.")
 	}
 	return i18n.Text("The judge has skipped the remaining steps, because the lock ends the process.")
-}
-
-// explorations says which promises hold in every interleaving.
-func explorations(c userlock.Conclusion) (text string) {
-	bounds, lines := "", ""
-	for i, f := range c.Explorations {
-		if bounds != f.Bounds.String() {
-			bounds = f.Bounds.String()
-			text += paragraph(i18n.Sprintf("%s:", f.Bounds.Heading())) + "\n"
-		}
-		checked, count := promiseNames(f, f.Checked...), countSchedules(f.Schedules)
-		switch f.Verdict {
-		case verdict.Broken:
-			lines += i18n.Sprintf("BROKEN  %s, after %s", promiseNames(f, f.Invariant), count) + "\n"
-		case verdict.Holds:
-			line := i18n.Sprintf("holds   %s, %s", checked, count) + "\n"
-			if drawing.Width(line) > markdown.Width-2 {
-				line = verdictColumn(f.Verdict) + checked + "\n        " + count + "\n"
-			}
-			lines += line
-		default:
-			lines += drawing.Pad(7, resultWord(f)) + " " + checked + "\n"
-		}
-		if i+1 == len(c.Explorations) || c.Explorations[i+1].Bounds.String() != bounds {
-			text, lines = text+markdown.Fence("text", lines), ""
-		}
-	}
-	return text
-}
-
-// promiseNames lists promises as an exploration has checked them.
-func promiseNames(f userlock.Finding, promises ...judge.Invariant) string {
-	names := judge.Names(promises, f.Bounds.OnlyCrashes)
-	for i, promise := range promises {
-		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
-			names[i] = i18n.Sprintf("%s (apart from delays)", promise)
-		}
-	}
-	return strings.Join(names, ", ")
 }
 
 // replayLockCommand returns the command that repeats the run of a finding. If that is neither a race nor a schedule, a

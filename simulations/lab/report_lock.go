@@ -49,7 +49,10 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 		r.source = filepath.Join(cmp.Or(l.Dir, l.Root), r.source)
 	}
 	page := report.Page{Title: c.Folder + ": " + verdictLine(c)}
-	page.Summary = slices.Concat(c.Guidance, labelled(i18n.Text("Tested:"), c.Tested),
+	if c.Verdict == verdict.NotJudged && !reasonFits(c) {
+		page.Summary = []string{i18n.Sprintf("%s.", i18n.Capitalize(c.Reason))}
+	}
+	page.Summary = slices.Concat(page.Summary, c.Guidance, labelled(i18n.Text("Tested:"), c.Tested),
 		labelled(i18n.Text("Not tested:"), c.NotTested), labelled(i18n.Text("Assumed:"), c.Assumptions))
 	table := r.raceTable(l.T)
 	if table.Rows != nil { // the lock has not ended the process before

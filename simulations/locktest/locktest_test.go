@@ -27,9 +27,8 @@ func TestInAnotherModule(t *testing.T) {
 		"ok  	example.com/shop/mutex",
 		"--- FAIL: TestLock/gc-pause",
 		"lock_test.go:10: BROKEN: owner-only", // the line that calls TestLock
-		"8s : paused before DEL",
 		"owner-only: A deleted the lock that B holds.",
-		"Again: go test -run '^TestLock$/^gc-pause$' example.com/shop/plain",
+		"Again: go test -run '^TestLock$/^owner-only$' example.com/shop/plain",
 		"every interleaving of 2 processes, up to 1 expiry, up to 1 fault: holds",
 		"--- SKIP: TestLock/overrun",
 		"FAIL	example.com/shop/plain",
@@ -42,7 +41,10 @@ func TestInAnotherModule(t *testing.T) {
 	}
 	again := run("test", "-v", "-run", "^TestLiteral$/^a_lock$/^gc-pause$", "./adapter")
 	require.Contains(t, again, "8s : paused before DEL")
-	require.Equal(t, 1, strings.Count(again, "BROKEN"), again)
+	require.Equal(t, 1, strings.Count(again, "Again: "), again)
+	plain := run("test", "./plain")
+	require.Equal(t, 1, strings.Count(plain, "Again: "), "only the worst violation has a run:\n%s", plain)
+	require.NotContains(t, run("test", "-v", "./mutex"), "BROKEN")
 }
 
 // With a vendor folder, the source code of the lab is there too, and no module is downloaded.

@@ -14,71 +14,105 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// report runs a subtest for each race and each promise. It fails exactly if the verdict of make judge is not holds.
+// report runs a subtest for each promise and each race. It fails exactly if the verdict of make judge is not holds.
 func report(t *testing.T, c userlock.Conclusion) {
 	t.Helper()
 	if c.Compiler != "" {
-		t.Fatal(c.Compiler)
+		t.Fatal(c.Compiler + summary(c))
+	}
+	r := reporter{Conclusion: c}
+	for _, promise := range promises(c) {
+		t.Run(string(promise), func(t *testing.T) {
+			t.Helper() // so that the output names the line that calls TestLock
+			r.promise(t, promise)
+		})
 	}
 	for _, race := range c.Races {
-		if race.Verdict == verdict.NotOffered {
-			continue
+		if race.Verdict != verdict.NotOffered {
+			t.Run(race.Race, func(t *testing.T) {
+				t.Helper()
+				r.race(t, race)
+			})
 		}
-		t.Run(race.Race, func(t *testing.T) {
-			t.Helper() // so that the output names the line that calls TestLock
-			switch {
-			case race.Verdict == verdict.NotJudged:
-				t.Skip(i18n.Sprintf("not judged: %s", race.Reason))
-			case !c.Counts(race):
-				t.Skip(i18n.Text("BROKEN, but the lock does not promise to hold here"))
-			case race.Verdict == verdict.Broken:
-				fail(t, race)
-			}
-		})
-	}
-	var promises []judge.Invariant
-	if len(c.Explorations) > 0 {
-		promises = slices.Clone(c.Explorations[0].Checked)
-	}
-	for _, violation := range c.Violations {
-		if !slices.Contains(promises, violation.Invariant) {
-			promises = append(promises, violation.Invariant)
-		}
-	}
-	for _, promise := range promises {
-		t.Run(string(promise), func(t *testing.T) {
-			t.Helper()
-			for _, f := range c.Explorations {
-				if f.Verdict != verdict.Broken && slices.Contains(f.Checked, promise) && !slices.Contains(f.Bounds.ExcuseDelays, promise) {
-					t.Log(describe(f))
-				}
-			}
-			for _, violation := range c.Violations {
-				if violation.Invariant == promise {
-					fail(t, violation)
-				}
-			}
-		})
 	}
 	if c.Verdict == verdict.NotJudged {
-		t.Error(i18n.Sprintf("not judged: %s", c.Reason))
+		t.Error(i18n.Sprintf("not judged: %s", c.Reason) + summary(c))
+		return
 	}
-	if text := summary(c); text != "" {
-		t.Log(text)
+	text := c.Verdict.Word()
+	if r.failed > 1 {
+		text += "\n" + i18n.Text("To see the run of another subtest that fails, select it with -run.")
 	}
+	t.Log(text + summary(c))
+}
+
+// promises returns the broken promises, the worst first, and then the others.
+func promises(c userlock.Conclusion) []judge.Invariant {
+	all := slices.Clone(c.Broken)
+	if len(c.Explorations) > 0 && !c.Unusable() {
+		for _, promise := range c.Explorations[0].Checked {
+			if !slices.Contains(all, promise) {
+				all = append(all, promise)
+			}
+		}
+	}
+	return all
+}
+
+// reporter gives each subtest its result.
+type reporter struct {
+	userlock.Conclusion
+	failed int // subtests
+}
+
+func (r *reporter) promise(t *testing.T, promise judge.Invariant) {
+	t.Helper()
+	if i := slices.Index(r.Broken, promise); i >= 0 {
+		r.fail(t, r.Violations[i])
+		return
+	}
+	for _, f := range r.Explorations {
+		if f.Verdict != verdict.Broken && slices.Contains(f.Checked, promise) && !slices.Contains(f.Bounds.ExcuseDelays, promise) {
+			t.Log(describe(f))
+		}
+	}
+}
+
+func (r *reporter) race(t *testing.T, race userlock.Finding) {
+	t.Helper()
+	switch {
+	case race.Verdict == verdict.NotJudged && race.Reason == r.Reason: // which the test prints once
+		t.SkipNow()
+	case race.Verdict == verdict.NotJudged:
+		t.Skip(i18n.Sprintf("not judged: %s", race.Reason))
+	case !r.Counts(race):
+		t.Skip(i18n.Text("the lock does not promise to hold here"))
+	case race.Verdict == verdict.Broken:
+		r.fail(t, race)
+	}
+}
+
+// fail prints a run only in the first subtest that fails: that of the worst violation, or the one that -run selects.
+func (r *reporter) fail(t *testing.T, f userlock.Finding) {
+	t.Helper()
+	r.failed++
+	if r.failed > 1 {
+		t.Fail()
+		return
+	}
+	text := strings.TrimPrefix(f.Story, "\n") + "\n"
+	if remark := f.Remark(); remark != "" {
+		text += markdown.Wrap(remark) + "\n"
+	}
+	verdictLine := i18n.Sprintf("BROKEN: %s", f.Invariant) + " (" + f.Consequence().Word() + ")"
+	t.Error(verdictLine + "\n\n" + text + i18n.Text("Again: ") + command(t.Name()))
 }
 
 // summary says what the verdict means, with the sentences of make judge.
 func summary(c userlock.Conclusion) (text string) {
-	for _, list := range []struct {
-		heading   string
-		sentences []string
-	}{
-		{i18n.Text("Tested:"), c.Tested}, {i18n.Text("Not tested:"), c.NotTested},
-		{i18n.Text("Assumed:"), c.Assumptions}, {i18n.Text("Advice:"), c.Guidance},
-	} {
-		if len(list.sentences) > 0 {
-			text += "\n" + list.heading + "\n- " + strings.Join(list.sentences, "\n- ")
+	for _, list := range append(c.Scope(), userlock.SentenceList{Heading: i18n.Text("Advice:"), Sentences: c.Guidance}) {
+		if len(list.Sentences) > 0 {
+			text += "\n" + list.Heading + "\n- " + strings.Join(list.Sentences, "\n- ")
 		}
 	}
 	return text
@@ -90,15 +124,6 @@ func describe(f userlock.Finding) string {
 		return i18n.Sprintf("%s: %s", f.Bounds, f.Verdict.Word())
 	}
 	return i18n.Sprintf("%s: %s, %d schedules", f.Bounds, f.Verdict.Word(), f.Schedules)
-}
-
-func fail(t *testing.T, f userlock.Finding) {
-	t.Helper()
-	text := strings.TrimPrefix(f.Story, "\n") + "\n"
-	if remark := f.Remark(); remark != "" {
-		text += markdown.Wrap(remark) + "\n"
-	}
-	t.Errorf("BROKEN: %s (%s)\n\n%s%s", f.Invariant, f.Consequence().Word(), text, i18n.Text("Again: ")+command(t.Name()))
 }
 
 // command returns the command that repeats a test. It works in every folder of the module.

@@ -3,6 +3,7 @@ package userlock
 import (
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/verdict"
@@ -12,7 +13,7 @@ import (
 func (s *session) allSteps() (steps []step) {
 	if s.subject.Nodes > 1 {
 		return []step{{Finding{Step: "the lock"}, func(f Finding) Finding {
-			f.Verdict, f.Reason = verdict.NotJudged, i18n.Text("the lock needs several Redis servers, and the judge has one")
+			f.Verdict, f.Cause, f.Reason = verdict.NotJudged, cause.SeveralServers, i18n.Text("the lock needs several Redis servers, and the judge has one")
 			return f
 		}}}
 	}

@@ -76,9 +76,9 @@ func (p *executable) remove() { _ = os.RemoveAll(p.temp) }
 func refused(err error) (Judged, error) {
 	if refusal := new(foreign.Refusal); errors.As(err, &refusal) {
 		if refusal.Compiler != "" {
-			return Judged{Compiler: refusal.Compiler, Reason: i18n.Text("the lock does not compile")}.printable(), nil
+			return Judged{Compiler: refusal.Compiler, Cause: refusal.Cause(), Reason: i18n.Text("the lock does not compile")}.printable(), nil
 		}
-		return Judged{Reason: refusal.Sentence}.printable(), nil
+		return Judged{Cause: refusal.Cause(), Reason: refusal.Sentence}.printable(), nil
 	}
 	return Judged{}, err
 }

@@ -32,7 +32,8 @@ type Conclusion struct {
 	// What the verdict means, in the language of the output. Every format shows these.
 	Tested, NotTested, Assumptions, Guidance []string
 
-	selected bool // the user has chosen the promises
+	selected bool        // the user has chosen the promises
+	obstacle cause.Cause // of Reason
 }
 
 // Conclude returns the conclusion about the lock that was judged. The verdict is Broken if there is a violation that counts,
@@ -40,11 +41,12 @@ type Conclusion struct {
 func (j Judged) Conclude(lock Lock) Conclusion {
 	c := Conclusion{Folder: lock.name(), Argument: lock.argument(), Judged: j, selected: lock.Bounds.Check != nil}
 	c.sortFindings()
+	c.withdrawRepetitions()
 	if c.Promises == nil && len(c.Explorations) > 0 {
 		c.Promises, c.OnlyCrashes = c.Explorations[0].Checked, c.Explorations[0].Bounds.OnlyCrashes
 	}
 	c.Violations = c.worstViolations()
-	c.Reason = c.whyIncomplete()
+	c.obstacle, c.Reason = c.whyIncomplete()
 	for _, f := range c.Violations {
 		c.Broken = append(c.Broken, f.Invariant)
 	}
@@ -53,6 +55,7 @@ func (j Judged) Conclude(lock Lock) Conclusion {
 		c.Verdict = verdict.Broken
 	case c.Reason != "":
 		c.Verdict = verdict.NotJudged
+		c.Guidance = c.guidance(commands.Make)
 		return c
 	default:
 		c.Verdict = verdict.Holds
@@ -142,23 +145,24 @@ func (c *Conclusion) Counts(f Finding) bool {
 }
 
 // whyIncomplete returns why a check that could have found a violation has no result; "": all have one.
-func (c Conclusion) whyIncomplete() string {
-	reason := c.Judged.Reason
+func (c Conclusion) whyIncomplete() (why cause.Cause, reason string) {
+	if c.Judged.Reason != "" {
+		return c.Cause, c.Judged.Reason
+	}
 	for _, f := range c.Findings {
-		if c.effectOf(f) == missing {
-			reason = cmp.Or(reason, f.Reason)
+		if c.effectOf(f) == missing && f.Reason != "" {
+			return f.Cause, f.Reason
 		}
 	}
 	last := c.lastExploration()
 	switch {
-	case reason != "" || len(c.Violations) > 0:
-		return reason
+	case len(c.Violations) > 0:
 	case c.Incomplete:
-		return i18n.Text("the judge has skipped some steps")
+		return cause.SkippedSteps, i18n.Text("the judge has skipped some steps")
 	case last.Verdict == verdict.Stopped:
-		return c.Untried()
+		return cause.TooManySchedules, c.Untried()
 	case last.Verdict == verdict.Broken:
-		return i18n.Sprintf("every run breaks %s before it can test %s", last.Invariant, commands.List(c.Promises))
+		return cause.OtherPromise, i18n.Sprintf("every run breaks %s before it can test %s", last.Invariant, commands.List(c.Promises))
 	}
-	return ""
+	return "", ""
 }

@@ -43,7 +43,7 @@ func (s *session) serverStep(server realredis.Redis, race races.Race, place stri
 	play := func() verdict.Report {
 		report, err := realredis.Play(s.t, race.For(traits), subject, race.Lease(), server)
 		if err != nil {
-			return verdict.Report{Verdict: verdict.NotJudged, Reason: err.Error()}
+			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.ServerFailed, Reason: err.Error()}
 		}
 		return report
 	}

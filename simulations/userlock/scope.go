@@ -16,6 +16,21 @@ import (
 
 // The scope of a verdict: what was tested, what was not, and what the simulation assumes.
 
+// SentenceList is a part of the scope, with its heading in the language of the output.
+type SentenceList struct {
+	Heading   string
+	Sentences []string
+}
+
+// Scope returns the lists that a short result shows. A violation does not depend on what else was tested or assumed.
+func (c Conclusion) Scope() []SentenceList {
+	lists := []SentenceList{{i18n.Text("Not tested:"), c.NotTested}}
+	if c.Verdict == verdict.Holds {
+		lists = []SentenceList{{i18n.Text("Tested:"), c.Tested}, lists[0], {i18n.Text("Assumed:"), c.Assumptions}}
+	}
+	return slices.DeleteFunc(lists, func(list SentenceList) bool { return len(list.Sentences) == 0 })
+}
+
 func (c Conclusion) tested() (sentences []string) {
 	played := map[string]bool{}
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
@@ -60,6 +75,9 @@ var signatures = map[string]string{
 }
 
 func (c Conclusion) notTested() (sentences []string) {
+	if c.Unusable() { // the advice says that nothing else is tested
+		return nil
+	}
 	var others []string
 	for _, method := range c.Ignored {
 		if signature, optional := signatures[method]; optional {

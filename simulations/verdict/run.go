@@ -1,6 +1,7 @@
 package verdict
 
 import (
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/world"
 )
@@ -45,9 +46,9 @@ func ofScenario(w *world.World) Report {
 	report := Of(w)
 	report.Point = w.Point()
 	if reason, skipped := w.Untested(); reason != "" && report.Verdict == Holds {
-		report.Verdict, report.Reason = NotJudged, reason
+		report.Verdict, report.Cause, report.Reason = NotJudged, cause.RaceUntested, reason
 		if skipped {
-			report.Verdict = NotOffered
+			report.Verdict, report.Cause = NotOffered, ""
 		}
 	}
 	return report

@@ -56,6 +56,18 @@ const (
 	Irreproducible Cause = "irreproducible"    // a repeated run has another result
 	ProgramRefused Cause = "program-refused"   // a program or its adapter does not work
 	RunsInRealTime Cause = "runs-in-real-time" // another step has the result of the race
+
+	InvalidOption    Cause = "invalid-option" // of make judge, or an invalid REDIS_URL
+	NoSource         Cause = "no-source"      // the folder or the file of the lock is missing, or has no Go code
+	DoesNotCompile   Cause = "does-not-compile"
+	NeedsAdapter     Cause = "needs-adapter"      // the lock cannot be built together with the judge
+	SeveralServers   Cause = "several-servers"    // the lock needs more than one
+	Killed           Cause = "killed"             // by the operating system
+	RaceUntested     Cause = "race-untested"      // a race has ended before it has tested the lock
+	ServerFailed     Cause = "server-failed"      // a real server is too slow, does not answer, or refuses a command
+	SkippedSteps     Cause = "skipped-steps"      // the process has ended too often
+	TooManySchedules Cause = "too-many-schedules" // for the limits of the exploration
+	OtherPromise     Cause = "other-promise"      // every run breaks one that PROMISES omits
 )
 
 // Why an exercise is not built.

@@ -1,0 +1,93 @@
+package lab
+
+import (
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
+)
+
+// stepsText has the results of the steps that the user has asked for, and says how to see the others.
+func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text string) {
+	if show.steps {
+		if c.Races != nil {
+			text = "\n" + raceTable(lock, c) + "\n"
+		}
+		text += explorations(c) + sequences(c)
+	} else {
+		text = paragraph(i18n.Text("SHOW=all shows the result of each race and rule."))
+	}
+	switch {
+	case c.Rules == nil:
+	case slices.ContainsFunc(c.Races, func(f userlock.Finding) bool { return f.Verdict == verdict.NotJudged }):
+		// Most rules are not judged either.
+	case show.steps || show.rules:
+		text += "\n" + rulesText(c.Rules, show.rules)
+	case c.Verdict == verdict.Holds:
+		text += rulesNotKept(c.Rules)
+	}
+	return text
+}
+
+// sequences says which promises hold in the sequences of calls.
+func sequences(c userlock.Conclusion) string {
+	lines := ""
+	for _, f := range c.Sequences {
+		switch f.Verdict {
+		case verdict.Broken:
+			lines += verdictColumn(f.Verdict) + string(f.Invariant) + "\n"
+		case verdict.Holds:
+			lines += verdictColumn(f.Verdict) + list(f.Checked) + "\n        " + i18n.Sprintf("%s sequences", drawing.Thousands(f.Schedules)) + "\n"
+		default:
+			lines += drawing.Pad(7, resultWord(f)) + " " + list(f.Checked) + "\n"
+		}
+	}
+	if lines == "" {
+		return ""
+	}
+	return paragraph(i18n.Text("Sequences of calls:")) + "\n" + markdown.Fence("text", lines)
+}
+
+// explorations says which promises hold in every interleaving.
+func explorations(c userlock.Conclusion) (text string) {
+	bounds, lines := "", ""
+	for i, f := range c.Explorations {
+		if bounds != f.Bounds.String() {
+			bounds = f.Bounds.String()
+			text += paragraph(i18n.Sprintf("%s:", f.Bounds.Heading())) + "\n"
+		}
+		checked, count := promiseNames(f, f.Checked...), countSchedules(f.Schedules)
+		switch f.Verdict {
+		case verdict.Broken:
+			lines += i18n.Sprintf("BROKEN  %s, after %s", promiseNames(f, f.Invariant), count) + "\n"
+		case verdict.Holds:
+			line := i18n.Sprintf("holds   %s, %s", checked, count) + "\n"
+			if drawing.Width(line) > markdown.Width-2 {
+				line = verdictColumn(f.Verdict) + checked + "\n        " + count + "\n"
+			}
+			lines += line
+		default:
+			lines += drawing.Pad(7, resultWord(f)) + " " + checked + "\n"
+		}
+		if i+1 == len(c.Explorations) || c.Explorations[i+1].Bounds.String() != bounds {
+			text, lines = text+markdown.Fence("text", lines), ""
+		}
+	}
+	return text
+}
+
+// promiseNames lists promises as an exploration has checked them.
+func promiseNames(f userlock.Finding, promises ...judge.Invariant) string {
+	names := judge.Names(promises, f.Bounds.OnlyCrashes)
+	for i, promise := range promises {
+		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
+			names[i] = i18n.Sprintf("%s (apart from delays)", promise)
+		}
+	}
+	return strings.Join(names, ", ")
+}
