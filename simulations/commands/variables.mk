@@ -42,7 +42,7 @@ TWO_VALUES := 变量 %s 有两个值。
 NO_NAME := 每个值前面都要写变量名，中间不能有空格，例如 STAGE=2 或 REDIS_URL=redis://…
 NUMBER_APART := 你想输入的是 "make %s" 吗？
 NOT_USED := 注意："make %s" 不使用变量 %s。
-USED := 它使用的变量：\n  %s\n  LAB_LANG REDIS_URL NO_COLOR
+USED := 它使用的变量：\n  %s\n  %s
 NOTHING_RUN := 没有运行任何命令
 else
 NO_VARIABLE := There is no variable %s. Did you mean %s?
@@ -50,7 +50,7 @@ TWO_VALUES := There are two values for %s.
 NO_NAME := Each value needs its name, without spaces: STAGE=2, or REDIS_URL=redis://...
 NUMBER_APART := Did you mean "make %s"?
 NOT_USED := Note: "make %s" does not use %s.
-USED := It uses these variables:\n  %s\n  LAB_LANG REDIS_URL NO_COLOR
+USED := It uses these variables:\n  %s\n  %s
 NOTHING_RUN := nothing was run
 NO_LANGUAGE := LAB_LANG can be zh, for Chinese, or en. The output is in English.
 $(if $(filter-out en% eN% En% EN%,$(LAB_LANG)),$(call print-message,NO_LANGUAGE))
@@ -84,5 +84,5 @@ $(call refuse-if-any,TWO_VALUES,$(TWICE))
 $(foreach pair,$(MISSPELLED),$(call refuse-with,NO_VARIABLE,$(call typed-name,$(pair)),$(call right-name,$(pair))))
 $(if $(and $(UNUSED),$(filter $(ALL_GOALS),$(GOALS))),
 	$(call print-message,NOT_USED,$(GOALS),$(UNUSED))
-	$(if $(READ),$(call print-message,USED,$(READ))))
+	$(if $(READ),$(call print-message,USED,$(wordlist 1,8,$(READ)),$(strip $(wordlist 9,99,$(READ)) LAB_LANG REDIS_URL NO_COLOR))))
 endef
