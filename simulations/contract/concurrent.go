@@ -10,6 +10,24 @@ import (
 	"redislocklab/simulations/locks"
 )
 
+const (
+	busy                     = "busy"
+	busyWaiting              = "wait: busy"
+	manyGoroutines           = "many goroutines"
+	manyGoroutinesThatUnlock = "many goroutines that unlock"
+)
+
+// OverlapsCalls reports whether the rule calls a *Lock while another call on it runs. A lock need not be made for that.
+func (r Rule) OverlapsCalls() bool {
+	return r.Name == busy || r.Name == busyWaiting || r.IsStressTest()
+}
+
+// IsStressTest reports whether the rule leaves the order of calls on one *Lock to the Go scheduler. For a lock with a data
+// race, the result then differs from run to run.
+func (r Rule) IsStressTest() bool {
+	return r.Name == manyGoroutines || r.Name == manyGoroutinesThatUnlock
+}
+
 // busy holds the command of one call, and makes other calls meanwhile.
 func (rt *ruleTest) busy() {
 	p := rt.process()

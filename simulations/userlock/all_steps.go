@@ -85,8 +85,18 @@ func (s *session) ruleSteps() (steps []step) {
 			continue
 		}
 		f := Finding{Step: "rule: " + rule.Name, RuleName: rule.Name, Convention: rule.Kind == contract.Convention}
-		f.InvalidArguments = rule.PassesInvalidArguments()
+		f.InvalidArguments, f.OverlapsCalls = rule.PassesInvalidArguments(), rule.OverlapsCalls()
+		if rule.IsStressTest() {
+			steps = append(steps, step{f, skipStressTest})
+			continue
+		}
 		steps = append(steps, s.rulesStep(f, func(name string) bool { return name == rule.Name }))
 	}
 	return steps
+}
+
+// skipStressTest keeps the result the same in every run. The stages and the exercises take these tests.
+func skipStressTest(f Finding) Finding {
+	f.Verdict, f.Reason = verdict.NotOffered, i18n.Text("its result would depend on the Go scheduler")
+	return f
 }

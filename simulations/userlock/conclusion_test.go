@@ -123,6 +123,7 @@ func TestPolicyForRules(t *testing.T) {
 		"a panic":                         {rule: Finding{Cause: cause.Panic}, races: simulated, broken: only(judge.Sound)},
 		"an exit, in a convention":        {rule: Finding{Cause: cause.Exit, Convention: true}, races: simulated, broken: only(judge.Sound)},
 		"a panic for an invalid argument": {rule: Finding{Cause: cause.Panic, InvalidArguments: true}, races: simulated},
+		"a panic in calls that overlap":   {rule: Finding{Cause: cause.Fatal, OverlapsCalls: true}, races: simulated},
 		"a panic without a simulation":    {rule: Finding{Cause: cause.Panic}},
 		"only the words of a panic":       {rule: Finding{Message: "the lock panics at lock.go:1: no"}, races: simulated},
 		"a second holder":                 {rule: Finding{Admitted: true}, races: simulated, broken: only(judge.Exclusion)},

@@ -151,8 +151,11 @@ func (f Finding) panicked() bool {
 	return f.Cause.IsPanic() || f.Cause == cause.Fatal || f.Cause == cause.Exit
 }
 
-// panicsInValidUse is false for an invalid argument, for which a panic is usual in Go.
-func (f Finding) panicsInValidUse() bool { return f.panicked() && !f.InvalidArguments }
+// panicsInValidUse is false for an invalid argument, for which a panic is usual in Go, and for calls that overlap on one
+// object, which few locks are made for.
+func (f Finding) panicsInValidUse() bool {
+	return f.panicked() && !f.InvalidArguments && !f.OverlapsCalls
+}
 
 // undisturbed reports whether a run has neither a fault nor a pause.
 func undisturbed(run trace.Trace) bool { return !run.HasFault() && !run.Has(trace.Stopped) }

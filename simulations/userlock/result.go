@@ -120,6 +120,8 @@ type Finding struct {
 
 	// InvalidArguments: the rule passes some, such as a nil client.
 	InvalidArguments bool
+	// OverlapsCalls: the rule calls a lock object while another call on it runs.
+	OverlapsCalls bool
 
 	Lease     time.Duration     // that the lock sets for world.TTL; 0: that TTL
 	Rules     int               // checked
