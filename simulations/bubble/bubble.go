@@ -1,7 +1,7 @@
 // Package bubble runs a lock in a testing/synctest bubble and explains in one sentence how the lock
 // ends it: by a panic, a leak, a deadlock or a loop without end, with the line of the lock. It is
-// independent of worlds and races. Start with Run in this file. problem.go has its result, leaks.go
-// explains what a finished bubble leaves behind, watch.go explains bubbles that do not finish,
+// independent of worlds and races. Start with Run in this file. problem.go has its result, catch.go
+// explains a panic, leaks.go what a finished bubble leaves behind, and watch.go bubbles that do not finish.
 // subscription.go finds subscriptions that are not closed, and client.go finds
 // connections that would leave the simulation. Package bubble/sync has mutexes that a bubble can
 // wait for.
@@ -10,17 +10,13 @@
 package bubble
 
 import (
-	"fmt"
 	"runtime"
-	"slices"
-	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
-	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/frames"
-	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/stall"
 	"redislocklab/simulations/stacktrace"
 )
@@ -29,8 +25,8 @@ import (
 // fail t. The bubble is then abandoned: its goroutines stay blocked for as long as the process lives,
 // and a loop without end keeps running.
 //
-// A panic in a goroutine that the lock has started itself and a fatal error of the runtime still end
-// the process. make judge reports them, because it judges a lock in a child process.
+// A fatal error of the runtime still ends the process, and so does a panic in a goroutine that does not
+// defer Catch or CatchPanic. make judge reports them, because it judges a lock in a child process.
 func Run(t *testing.T, f func(t *testing.T)) error {
 	t.Helper()
 	r := new(run)
@@ -43,10 +39,31 @@ func Run(t *testing.T, f func(t *testing.T)) error {
 		f(t)
 	})
 	defer r.cleanUp()
-	if problem := r.guard.Wait(stallProblem); problem != nil {
-		return problem
+	err := r.guard.Wait(stallProblem)
+	if err == nil {
+		err = r.finish(t)
 	}
-	return r.finish(t)
+	if problem, _ := err.(*Problem); problem != nil {
+		r.addCalls(problem)
+	}
+	return err
+}
+
+// DescribeCalls names the function that returns Problem.Calls for the current bubble, if there is one. It is called from
+// outside of the bubble.
+func DescribeCalls(describe func() string) {
+	if r := currentRun(); r != nil {
+		r.describeCalls.Store(&describe)
+	}
+}
+
+func (r *run) addCalls(problem *Problem) {
+	if problem.Cause.IsPanic() { // other goroutines may still run
+		r.guard.Settle()
+	}
+	if describe := r.describeCalls.Load(); describe != nil {
+		problem.Calls = (*describe)()
+	}
 }
 
 // run is the state of one bubble. It is used from inside and from outside.
@@ -56,6 +73,8 @@ type run struct {
 	test     *testing.T    // of the bubble
 	returned bool          // f has returned
 	ended    chan struct{} // closed after that
+
+	describeCalls atomic.Pointer[func() string] // see DescribeCalls
 
 	mu            sync.Mutex
 	atEnd         []func()
@@ -108,43 +127,6 @@ func (r *run) finish(t *testing.T) error {
 		panic(panicked)
 	}
 	return nil
-}
-
-// Catch reports a panic or a runtime.Goexit of the lock as a *Problem. Every goroutine in which the
-// lab calls a lock defers it. A panic or Goexit of the lab continues unchanged.
-func Catch() {
-	panicked := recover()
-	var pcs [64]uintptr
-	if panicked != nil {
-		stack := stacktrace.Callers(pcs[:runtime.Callers(3, pcs[:])]) // from runtime.gopanic on
-		reportPanic(panicked, stack)
-		panic(panicked)
-	}
-	if runtime.Callers(2, pcs[:1]) == 1 && runtime.FuncForPC(pcs[0]).Name() == "runtime.Goexit" {
-		// One frame is enough, and this has to be fast: the lab ends many goroutines with Goexit.
-		caller := stacktrace.Callers(pcs[:runtime.Callers(3, pcs[:1])])[0]
-		if frames.OwnerOf(caller) != frames.Lock {
-			return
-		}
-		if r := currentRun(); r != nil {
-			r.guard.Abandon(fault(cause.Goexit, did(i18n.Text("%s ends the goroutine that calls it, at %s"), caller)))
-		}
-	}
-}
-
-// reportPanic does not return if the lock caused the panic in a bubble.
-func reportPanic(panicked any, stack []stacktrace.Frame) {
-	r := currentRun()
-	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return frames.OwnerOf(f) != frames.Library })
-	if r == nil || i < 0 || frames.OwnerOf(stack[i]) != frames.Lock {
-		return
-	}
-	why, format := cause.Panic, i18n.Text("%s panics at %s: %s")
-	if frames.Passes(stack, frames.UnlockUnacquired) {
-		why, format = cause.PanicUnacquired, i18n.Text("%s panics at %s: %s; Unlock was called without an acquisition")
-	}
-	message, _, _ := strings.Cut(strings.TrimPrefix(fmt.Sprint(panicked), "runtime error: "), "\n")
-	r.guard.Abandon(fault(why, did(format, stack[i], message)))
 }
 
 // LockLine returns the line of the lock that made a call, "lock.go:71". callers is what runtime.Callers has stored there.

@@ -7,6 +7,7 @@ import (
 
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 // Problem is the error that explains how a lock ended its bubble. Its texts are in the language of the output.
@@ -19,6 +20,10 @@ type Problem struct {
 	Sentence string // of a fault: "The lock leaves a goroutine behind, started at lock.go:35."
 
 	Goroutines int // that the lock started and left behind
+
+	// These say what has led to the problem, if the code that ran the bubble knows that.
+	Calls string      // in whole lines
+	Trace trace.Trace // up to a panic
 }
 
 func (t *Problem) Error() string { return t.Text }

@@ -19,6 +19,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
@@ -136,6 +137,7 @@ func (r Rule) Check(t *testing.T, s locks.Subject, errs Errors, in Environment, 
 			observer: connect(), name: s.Name + ": " + r.Name}
 		rt.transcript = &transcript{name: rt.name, start: time.Now()}
 		rt.transcript.recordCommands("test", rt.observer, "set", "del", "rpush")
+		bubble.DescribeCalls(rt.transcript.withCalls)
 		if s.As != nil {
 			rt.subject.New = s.As(0).New
 		}
@@ -195,7 +197,10 @@ func (rt *ruleTest) lockCalls(p *process, ttl time.Duration) []func(context.Cont
 // async makes a call in the background. The result arrives in the channel.
 func async(call func() error) <-chan error {
 	done := make(chan error, 1)
-	go func() { done <- call() }()
+	go func() {
+		defer bubble.Catch()
+		done <- call()
+	}()
 	return done
 }
 

@@ -48,13 +48,13 @@ func (rt *ruleTest) rejectsBadInput(method string, call func(locks.Locker, conte
 		{"ttl", "a TTL of 999µs", client, rt.name, 999 * time.Microsecond},
 	} {
 		what := method + " with " + bad.value
-		l := rt.subject.New(bad.client, bad.name)
+		l := rt.lockOf(bad.client, bad.name)
 		err := call(l, rt.ctx, bad.ttl)
 		rt.isError(err, rt.errs.Invalid, what)
 		rt.check(strings.Contains(strings.ToLower(err.Error()), bad.argument), what, i18n.Sprintf("an error that names the %s", bad.argument), describe(err))
 		rt.isError(l.Unlock(rt.ctx), rt.errs.NotHeld, "Unlock after "+what)
 	}
-	l := rt.subject.New(client, rt.name)
+	l := rt.lockOf(client, rt.name)
 	cancelled, cancel := context.WithCancel(rt.ctx)
 	cancel()
 	rt.isError(call(l, cancelled, lease), context.Canceled, method+" with a cancelled context")

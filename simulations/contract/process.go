@@ -42,8 +42,14 @@ func (rt *ruleTest) processWith(client redis.UniversalClient, name string) *proc
 	return p
 }
 
+// lockOf returns a lock of process A with any client and name. It has no wire.
+func (rt *ruleTest) lockOf(client redis.UniversalClient, name string) *process {
+	return &process{Locker: rt.subject.New(client, name), client: client, letter: "A", transcript: rt.transcript}
+}
+
 // TryLock calls TryLock.
 func (p *process) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	p.transcript.recordCall(p.letter, "TryLock")
 	taken, err := p.Locker.TryLock(ctx, ttl)
 	p.acquired.CompareAndSwap(false, taken)
 	p.transcript.recordResult(p.letter, "TryLock", err, strconv.FormatBool(taken))
@@ -52,6 +58,7 @@ func (p *process) TryLock(ctx context.Context, ttl time.Duration) (bool, error) 
 
 // Unlock calls Unlock.
 func (p *process) Unlock(ctx context.Context) (err error) {
+	p.transcript.recordCall(p.letter, "Unlock")
 	if p.acquired.Load() {
 		err = p.Locker.Unlock(ctx)
 	} else {
@@ -63,6 +70,7 @@ func (p *process) Unlock(ctx context.Context) (err error) {
 
 // Lock calls Lock. Only the rules of waitingContract use it.
 func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
+	p.transcript.recordCall(p.letter, "Lock")
 	err := p.Locker.(locks.Waiter).Lock(ctx, ttl)
 	p.acquired.CompareAndSwap(false, err == nil)
 	p.transcript.recordResult(p.letter, "Lock", err)

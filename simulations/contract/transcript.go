@@ -17,11 +17,15 @@ import (
 
 	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/token"
 )
 
 // transcriptLines is enough for the call that fails a rule, and the two calls before it.
 const transcriptLines = 7
+
+// earlierCalls is how many results of calls are kept from before these lines.
+const earlierCalls = 5
 
 // transcript keeps the latest commands, replies and results of the calls in the test of a rule.
 type transcript struct {
@@ -30,34 +34,70 @@ type transcript struct {
 
 	mu      sync.Mutex
 	lines   []line
-	omitted bool // there were earlier lines
+	omitted bool   // there were earlier lines
+	earlier []line // the last ends of calls among them
+	running []call
+	latest  time.Duration // the time of the last line, or of the last call
 }
+
+type call struct{ process, method string }
 
 // line is a command with its reply, or the end of a call.
 type line struct {
 	text          string
+	endsCall      bool
 	sendsDuration bool // an argument of the command is a time.Duration
 	scriptNil     bool // the command is a script, and its reply is nil
 	returnsNil    bool // the call returns redis.Nil, which may be wrapped in any way
 }
 
 func (t *transcript) add(process string, l line) {
-	clock := time.Since(t.start).Round(time.Millisecond).Seconds()
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	l.text = fmt.Sprintf("%5gs %-4s %s\n", clock, process, l.text)
+	t.latest = time.Since(t.start)
+	l.text = t.format(process, l.text)
 	t.lines = append(t.lines, l)
-	if len(t.lines) > transcriptLines {
-		t.lines, t.omitted = t.lines[1:], true
+	if len(t.lines) <= transcriptLines {
+		return
 	}
+	if t.lines[0].endsCall {
+		t.earlier = append(t.earlier, t.lines[0])
+		t.earlier = t.earlier[max(0, len(t.earlier)-earlierCalls):]
+	}
+	t.lines, t.omitted = t.lines[1:], true
 }
 
-// String returns the lines. It replaces the name of the lock and the tokens, which are long and say nothing.
+func (t *transcript) format(process, text string) string {
+	return fmt.Sprintf("%5gs %-4s %s\n", t.latest.Round(time.Millisecond).Seconds(), process, text)
+}
+
+// String returns the latest lines.
 func (t *transcript) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	return t.join(nil, nil)
+}
+
+// withCalls returns Failure.Calls. It does not read the clock, so it also works from outside of a bubble.
+func (t *transcript) withCalls() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	var running []line
+	for _, c := range t.running {
+		running = append(running, line{text: t.format(c.process, i18n.Sprintf("%s() has not returned", c.method))})
+	}
+	return t.join(t.earlier, running)
+}
+
+// join returns the latest lines between others. It replaces the name of the lock and the tokens, which are long and say
+// nothing.
+func (t *transcript) join(before, after []line) string {
+	var gap []line
+	if t.omitted {
+		gap = []line{{text: "     …\n"}}
+	}
 	text := ""
-	for _, l := range t.lines {
+	for _, l := range slices.Concat(before, gap, t.lines, after) {
 		text += strings.ReplaceAll(l.text, t.name, "name")
 	}
 	tokens := token.InText(text, "")
@@ -65,9 +105,6 @@ func (t *transcript) String() string {
 	var names []string
 	for i, value := range tokens {
 		names = append(names, value, fmt.Sprintf("<token%d>", i+1))
-	}
-	if t.omitted {
-		text = "     …\n" + text
 	}
 	return strings.NewReplacer(names...).Replace(text)
 }
@@ -168,6 +205,13 @@ func describeReply(cmd redis.Cmder, err error) string {
 	return "OK"
 }
 
+// recordCall notes that a call has begun.
+func (t *transcript) recordCall(process, method string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.running, t.latest = append(t.running, call{process, method}), time.Since(t.start)
+}
+
 // recordResult adds the end of a call, with the values that it returns.
 func (t *transcript) recordResult(process, method string, err error, values ...string) {
 	if err == nil {
@@ -176,5 +220,10 @@ func (t *transcript) recordResult(process, method string, err error, values ...s
 		values = append(values, fmt.Sprintf("%q", err))
 	}
 	returnsNil := err != nil && strings.Contains(err.Error(), redis.Nil.Error())
-	t.add(process, line{text: method + "() = " + strings.Join(values, ", "), returnsNil: returnsNil})
+	t.add(process, line{text: method + "() = " + strings.Join(values, ", "), endsCall: true, returnsNil: returnsNil})
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if i := slices.Index(t.running, call{process, method}); i >= 0 {
+		t.running = slices.Delete(t.running, i, i+1)
+	}
 }

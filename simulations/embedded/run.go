@@ -27,6 +27,9 @@ func Run(t *testing.T, subject locks.Subject, actors int, about []judge.Invarian
 	if problem != nil && problem.Left && w.Interrupted() { // an interrupted lock had no chance to clean up
 		return nil
 	}
+	if problem != nil && problem.Cause.IsPanic() && w != nil { // nil: New has panicked
+		problem.Trace, problem.Calls = w.Trace(), w.Calls()
+	}
 	return problem
 }
 

@@ -103,7 +103,7 @@ func (e *explorer) explore(t *testing.T, goOn func(soFar verdict.Report) bool) v
 		violation, violated := e.graph.Violation()
 		switch {
 		case e.final != nil:
-			return *e.final
+			return e.reportFinal(t)
 		case stopped && !violated && e.limitReached() && repetition > enoughRepetitions:
 			return complete
 		case stopped && !violated:

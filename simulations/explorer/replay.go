@@ -138,6 +138,20 @@ func (e *explorer) reportViolation(t *testing.T, schedule string) verdict.Report
 	return found
 }
 
+// reportFinal reports the run that has ended the exploration. A panic keeps its schedule only if that repeats it: the lock
+// may panic after the last step, when the explorer looks whether a process resumes.
+func (e *explorer) reportFinal(t *testing.T) verdict.Report {
+	found := *e.final
+	if !found.Cause.IsPanic() {
+		return found
+	}
+	found.Schedules = e.graph.CountSchedules() + 1
+	if replayed, err := TryReplay(t, e.subject, e.bounds, found.Schedule); err != nil || !replayed.Cause.IsPanic() {
+		found.Schedule = ""
+	}
+	return found
+}
+
 // replayViolation returns the report, with the trace, of a schedule that has violated a promise.
 func replayViolation(t *testing.T, subject locks.Subject, bounds Bounds, schedule string) verdict.Report {
 	t.Helper()

@@ -105,12 +105,17 @@ func (e *explorer) runJob(t *testing.T, j *job) {
 			return
 		}
 		j.runs++
+		var x *execution
 		problem := embedded.Run(t, e.subject, e.bounds.Actors, e.bounds.Check, func(w *world.World) {
-			j.result = e.run(newExecution(w, e.lock, e.bounds), j.frontierItem)
+			x = newExecution(w, e.lock, e.bounds)
+			j.result = e.run(x, j.frontierItem)
 		})
 		switch {
 		case problem != nil:
 			report := verdict.OfProblem(problem)
+			if problem.Cause.IsPanic() && x != nil {
+				report.Schedule = x.schedule
+			}
 			j.result = result{final: &report}
 			return
 		case !j.result.diverged || j.result.violates || e.cacheTransitions: // with the cache, a prediction may be wrong

@@ -111,6 +111,7 @@ func (c *rebuiltPackage) editFile(p *packages, source *source, index int, proces
 		source.replace(f.Name, initName(index, i))
 		appended += "func init() { " + initName(index, i) + "() }\n"
 	}
+	c.explainPanics(source, file)
 	c.replaceCalls(source, file, process)
 	c.fixRandomDelays(source, file)
 	return appended

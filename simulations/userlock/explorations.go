@@ -65,7 +65,7 @@ func nextBounds(bounds explorer.Bounds, found Finding, first bool) (next explore
 	case found.Verdict == verdict.Stopped && bounds.Faults > 0 && first:
 		bounds.Faults = 0
 		return bounds, true
-	case found.Verdict != verdict.Broken:
+	case found.Verdict != verdict.Broken, found.Cause.IsPanic(): // a panic would end the next one, too
 		return bounds, false
 	case found.Consequence() == Delay && !slices.Contains(bounds.ExcuseDelays, found.Invariant): // the lock may also stay blocked
 		bounds.ExcuseDelays = append(slices.Clone(bounds.ExcuseDelays), found.Invariant)

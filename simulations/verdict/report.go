@@ -51,6 +51,7 @@ type Report struct {
 	Reason    string          `json:"reason,omitempty"`    // if NotJudged or NotOffered
 	Lacks     string          `json:"lacks,omitempty"`     // the command that is the reason, because the embedded Redis lacks it: "HPEXPIRE"
 	Sentence  string          `json:"sentence,omitempty"`  // Violation.Text as a whole sentence, if the lock has ended its bubble
+	Calls     string          `json:"calls,omitempty"`     // that have led to a panic, in whole lines
 	Trace     trace.Trace     `json:"events,omitempty"`    // of the race, or of the run that breaks a promise
 	Point     int             `json:"point,omitempty"`     // the number of events with which the race has made its point; 0: all
 	Schedule  string          `json:"schedule,omitempty"`  // replays the run; "" for a race
@@ -63,12 +64,7 @@ type Report struct {
 
 // Of returns the report on the run in w, which has ended.
 func Of(w *world.World) Report {
-	r := Report{Verdict: Holds, Trace: w.Trace(), Lacks: w.Lacks()}
-	for i, e := range r.Trace {
-		if e.Callers != nil {
-			r.Trace[i].Source, r.Trace[i].Callers = bubble.LockLine(e.Callers[:]), nil
-		}
-	}
+	r := Report{Verdict: Holds, Trace: withSources(w.Trace()), Lacks: w.Lacks()}
 	if r.Lacks != "" {
 		missing := OfMissingFeature(r.Lacks)
 		missing.Trace = r.Trace
@@ -78,6 +74,16 @@ func Of(w *world.World) Report {
 		r.Verdict, r.Violation = Broken, *v
 	}
 	return r
+}
+
+// withSources replaces the callers of each event by the line of the lock.
+func withSources(run trace.Trace) trace.Trace {
+	for i, e := range run {
+		if e.Callers != nil {
+			run[i].Source, run[i].Callers = bubble.LockLine(e.Callers[:]), nil
+		}
+	}
+	return run
 }
 
 // OfMissingFeature returns the report on a lock that has used a feature that the embedded Redis lacks.
@@ -92,7 +98,10 @@ func OfProblem(problem *bubble.Problem) Report {
 		return Report{Verdict: NotJudged, Cause: problem.Cause, Reason: problem.Text}
 	}
 	violation := judge.Violation{Invariant: judge.Sound, Text: problem.Text}
-	return Report{Verdict: Broken, Cause: problem.Cause, Violation: violation, Sentence: problem.Sentence}
+	return Report{
+		Verdict: Broken, Cause: problem.Cause, Violation: violation, Sentence: problem.Sentence,
+		Trace: withSources(problem.Trace), Calls: problem.Calls,
+	}
 }
 
 // secondHalf explains why a lock can break no-orphan in a race, and keep it in every interleaving.
@@ -122,8 +131,8 @@ func (r Report) Parts() (timeline trace.Trace, sentences string) {
 		}
 		return nil, i18n.Sprintf("Not judged: %s.", r.Reason) + "\n"
 	case Broken:
-		if len(r.Trace) == 0 {
-			return nil, r.violation() + "\n"
+		if len(r.Trace) == 0 || r.Cause.IsPanic() { // the violation names the line
+			return r.Trace, r.Calls + r.violation() + "\n"
 		}
 		text := r.violation() + "\n"
 		if r.Violation.Invariant == judge.NoOrphan && r.Trace[len(r.Trace)-1].Conflict.Kind == trace.OwnKey {

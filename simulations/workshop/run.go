@@ -97,10 +97,9 @@ func (e Exercise) Lock(request Request) userlock.Lock {
 	return lock
 }
 
-// crashSentence says how the lock ended the run of a finding. It returns "" if the run has events: then its
-// timeline explains more.
+// crashSentence says how the lock ended the run of a finding. It returns "" if the run has reached its end.
 func crashSentence(f userlock.Finding) string {
-	if f.Invariant != judge.Sound || f.Run == nil || len(f.Run.Trace) > 0 {
+	if f.Invariant != judge.Sound || f.Run == nil {
 		return ""
 	}
 	return f.Run.Sentence

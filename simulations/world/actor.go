@@ -27,7 +27,8 @@ type Actor struct {
 	lateCommands int // sent after the time limit of the current wait
 	tokensSent   int // how many different ones
 
-	acquired bool // at least once
+	acquired bool         // at least once
+	calls    []loggedCall // see World.Calls
 }
 
 func newActor(w *World, subject locks.Subject) *Actor {

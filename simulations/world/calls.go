@@ -22,7 +22,10 @@ func (a *Actor) tryLock(t *sim.RunToken, ttl time.Duration) error {
 	a.world.judge.BeginAcquire(&a.holder)
 	var taken bool
 	var err error
-	a.runLock(t, func() { taken, err = a.lock.TryLock(a.ctx, ttl) })
+	a.runLock(t, "TryLock", func() string {
+		taken, err = a.lock.TryLock(a.ctx, ttl)
+		return resultOfTry(taken, err)
+	})
 	switch {
 	case taken:
 		a.enter()
@@ -48,7 +51,10 @@ func (a *Actor) waitLock(t *sim.RunToken, ttl, timeLimit time.Duration) error {
 	a.holder.TTL, a.holder.Waits, a.holder.BudgetEnd = a.world.clock.leaseOf(ttl), true, since+timeLimit
 	a.world.judge.BeginAcquire(&a.holder)
 	var err error
-	a.runLock(t, func() { err = a.lock.(locks.Waiter).Lock(ctx, ttl) })
+	a.runLock(t, "Lock", func() string {
+		err = a.lock.(locks.Waiter).Lock(ctx, ttl)
+		return resultOf(err)
+	})
 	a.holder.Waits = false
 	if err == nil {
 		a.enter()
@@ -82,12 +88,13 @@ func (a *Actor) excuseDelay(since time.Duration, err error) {
 func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 	a.holder.Inside, a.process.Unanswered = false, false
 	var err error
-	sent := a.runLock(t, func() {
+	sent := a.runLock(t, "Unlock", func() string {
 		if a.acquired {
 			err = a.lock.Unlock(ctx)
 		} else {
 			err = frames.UnlockUnacquired(ctx, a.lock)
 		}
+		return resultOf(err)
 	})
 	switch {
 	case err == nil:
@@ -104,12 +111,14 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 	return err
 }
 
-// runLock runs code of the lock, without the run token. It reports whether the process has sent a command
+// runLock calls a method of the lock, without the run token. It reports whether the process has sent a command
 // meanwhile.
-func (a *Actor) runLock(t *sim.RunToken, code func()) (sent bool) {
+func (a *Actor) runLock(t *sim.RunToken, method string, call func() (result string)) (sent bool) {
 	before := a.process.StepsTaken()
+	a.calls = append(a.calls, loggedCall{method: method})
 	t.Release()
-	code()
+	result := call()
+	a.calls[len(a.calls)-1].result = result
 	t.YieldReturn()
 	sent = a.process.StepsTaken() > before
 	a.world.judge.Returned(&a.holder, sent)

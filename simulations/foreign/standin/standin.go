@@ -13,6 +13,7 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/parent"
 )
@@ -37,6 +38,21 @@ func End[F any](name string, end F) F {
 	return reflect.MakeFunc(reflect.TypeOf(end), func([]reflect.Value) []reflect.Value {
 		parent.End(parent.Ending{Kind: parent.Exit, Reason: "fatal error: the lock calls " + name, Brief: name, Stacks: string(debug.Stack())})
 		return nil
+	}).Interface().(F)
+}
+
+// Guard wraps a function with which a goroutine of the lock begins. A panic in it then ends the run, and not the process.
+// If Guard were inlined, its frame would be named after the lock.
+//
+//go:noinline
+func Guard[F any](begin F) F {
+	value := reflect.ValueOf(begin)
+	return reflect.MakeFunc(value.Type(), func(args []reflect.Value) []reflect.Value {
+		defer bubble.CatchPanic()
+		if value.Type().IsVariadic() {
+			return value.CallSlice(args)
+		}
+		return value.Call(args)
 	}).Interface().(F)
 }
 

@@ -26,8 +26,8 @@ var (
 		labFolder + "/bubble/sync.", ClientLibrary, "github.com/alicebob/", "github.com/yuin/", "github.com/stretchr/", "golang.org/x/",
 	}
 	plumbing = []string{
-		"runtime.", "internal/", "sync.", "time.", "net.", ClientLibrary,
-		labFolder + "/internal/", labFolder + "/clienthook.", labFolder + "/locktest.",
+		"runtime.", "internal/", "sync.", "time.", "net.", "reflect.", ClientLibrary,
+		labFolder + "/internal/", labFolder + "/clienthook.", labFolder + "/locktest.", labFolder + "/foreign/standin.",
 	}
 )
 

@@ -74,6 +74,14 @@ func (g *Guard) Abandon(reason error) {
 
 var never = make(chan struct{})
 
+// Settle waits until no goroutine of an abandoned bubble runs, but not for one that loops without end.
+func (g *Guard) Settle() {
+	runs := func(one stacktrace.Goroutine) bool { return !Blocked(one) && one.State != "chan receive" } // as in Abandon
+	for start := time.Now(); slices.ContainsFunc(g.Goroutines(), runs) && time.Since(start) < maxBusy; {
+		time.Sleep(time.Millisecond)
+	}
+}
+
 // Bubble returns the number of the bubble, or "" if it has not started.
 func (g *Guard) Bubble() string {
 	number, _ := g.bubble.Load().(string)

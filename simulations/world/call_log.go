@@ -1,0 +1,52 @@
+package world
+
+import (
+	"strconv"
+	"strings"
+
+	"redislocklab/simulations/internal/i18n"
+)
+
+// loggedCall is a call of a lock. A trace has only its commands.
+type loggedCall struct {
+	method string
+	result string // "": it has not returned
+}
+
+// shownCalls is how many calls of a process Calls describes.
+const shownCalls = 6
+
+// Calls describes the latest calls of the lock, in one line for each process that has made any.
+func (w *World) Calls() (lines string) {
+	for _, a := range w.actors {
+		var calls []string
+		for _, call := range a.calls {
+			if call.result == "" {
+				calls = append(calls, i18n.Sprintf("%s() has not returned", call.method))
+			} else {
+				calls = append(calls, call.method+"() = "+call.result)
+			}
+		}
+		if len(calls) > shownCalls {
+			calls = append([]string{"…"}, calls[len(calls)-shownCalls:]...)
+		}
+		if calls != nil {
+			lines += i18n.Sprintf("Calls of %s: %s.", a.Name, strings.Join(calls, ", ")) + "\n"
+		}
+	}
+	return lines
+}
+
+func resultOf(err error) string {
+	if err != nil {
+		return "error"
+	}
+	return "nil"
+}
+
+func resultOfTry(taken bool, err error) string {
+	if err != nil {
+		return resultOf(err)
+	}
+	return strconv.FormatBool(taken)
+}
