@@ -58,15 +58,31 @@ func lockAndResend(t *testing.T, server *realredis.Server, subject locks.Subject
 	for range subject.Servers() - 1 {
 		clients = append(clients, autoClose(t, realredis.Start(t).Client()))
 	}
-	keyExists := func() bool { return autoClose(t, server.Client()).Exists(ctx, subject.KeyOf(name)).Val() == 1 }
+	direct := append([]redis.UniversalClient{autoClose(t, server.Client())}, clients[1:]...)
+	keys := func() (n int) {
+		for _, client := range direct {
+			n += int(client.Exists(ctx, subject.KeyOf(name)).Val())
+		}
+		return n
+	}
+	// A quorum returns when a majority has replied. The remaining node may be the one whose commands are counted, and Unlock
+	// would withdraw its request.
+	awaitAllNodes := func(wantKeys int) {
+		if len(direct) > 1 {
+			require.Eventually(t, func() bool { return keys() == wantKeys }, time.Minute/2, time.Millisecond)
+		}
+	}
 
 	lock := subject.Holder(clients, name)
 	taken, err := lock.TryLock(ctx, time.Minute)
 	require.NoError(t, err)
-	if !taken && keyExists() {
+	awaitAllNodes(len(direct))
+	if !taken && keys() > 0 {
 		complaint = "TryLock reports that another process holds the lock"
 	}
-	if err := lock.Unlock(ctx); taken && err != nil && !keyExists() {
+	err = lock.Unlock(ctx)
+	awaitAllNodes(0)
+	if taken && err != nil && keys() == 0 {
 		complaint = "Unlock returns: " + err.Error()
 	}
 	return complaint, sent.Load() >= int32(nth)

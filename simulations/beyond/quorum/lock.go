@@ -109,7 +109,8 @@ func (l *Lock) Context() context.Context {
 // that cause. It works even if ctx has ended; it can take two timeouts of the client, one for a
 // renewal that hangs and one for its own commands.
 // If too many nodes do not reply, it returns their errors, and the lock still counts as held:
-// call Unlock again. ErrNotHeld can then mean that the first call deleted the keys.
+// call Unlock again. ErrNotHeld can then mean that the first call deleted the keys. It can mean
+// the same if only a bare majority had the key, and the client has sent a release twice.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy
