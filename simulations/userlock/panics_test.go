@@ -219,13 +219,13 @@ func TestJudgeTakesNoStressTest(t *testing.T) {
 
 // orderedLock records the order in which its objects acquire the lock.
 type orderedLock struct {
-	locks.Waiter
+	locks.Locker
 	number int
 	order  *[]int
 }
 
 func (l orderedLock) Lock(ctx context.Context, ttl time.Duration) error {
-	err := l.Waiter.Lock(ctx, ttl)
+	err := l.Locker.(locks.Waiter).Lock(ctx, ttl)
 	*l.order = append(*l.order, l.number)
 	return err
 }
@@ -236,7 +236,7 @@ func TestWaitersOfARuleAcquireInTheSameOrderInEveryRun(t *testing.T) {
 		rule, create, created := ruleNamed(subject, "wait: several waiters"), subject.New, 0
 		subject.As, subject.New = nil, func(client redis.UniversalClient, name string) locks.Locker {
 			created++
-			return orderedLock{create(client, name).(locks.Waiter), created, &order}
+			return orderedLock{create(client, name), created, &order}
 		}
 		inBubble := func(t *testing.T, test func(*testing.T, func() redis.UniversalClient)) {
 			require.NoError(t, tryWithDelay(t, test))

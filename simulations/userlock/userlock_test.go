@@ -142,7 +142,7 @@ func TestForbiddenCalls(t *testing.T) {
 		"a cluster client": {call: `redis.NewUniversalClient(&redis.UniversalOptions{Addrs: []string{"` + address + `", "` + address + `"}}).Ping(context.Background())`,
 			reason: "the lock opens its own connection to " + address + " " + address + " (more.go:13)"},
 		"log.Fatal": {call: `log.Fatal("no")`, crash: "more.go:13, in token:\nfatal error: the lock calls log.Fatal"},
-		"a panic":   {call: `go func() { panic("no") }()`, crash: "more.go:13, in token:\npanic: no"},
+		"a panic":   {call: `go panic("no")`, crash: "more.go:13, in token:\npanic: no"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := writeFolder(t, map[string]string{"lock.go": lockWithToken("", "token()"), "more.go": `package lock
