@@ -105,8 +105,8 @@ func (j *Judge) violate(what Invariant, conflict trace.ConflictKind, h *Holder, 
 	j.violations = append(j.violations, Violation{what, text, j.clock()})
 }
 
-// require makes a violation of a promise end the run, whatever the run is about.
-func (j *Judge) require(what Invariant) {
+// Require makes a violation of a promise end the run, whatever the run is about.
+func (j *Judge) Require(what Invariant) {
 	if !slices.Contains(j.about, what) {
 		j.about = append(slices.Clone(j.about), what)
 	}
@@ -127,7 +127,7 @@ func (j *Judge) Violations() []Violation { return j.violations }
 
 // Unsound ends the run, because the lock does not work at all.
 func (j *Judge) Unsound(why string) {
-	j.require(Sound)
+	j.Require(Sound)
 	j.violate(Sound, "", nil, 0, why)
 }
 

@@ -21,7 +21,7 @@ func (j *Judge) MustKeep(h *Holder) {
 func (j *Judge) MustExpire(h *Holder, limit time.Duration) {
 	j.Observe(nil)
 	if j.owner == h && (j.LeaseEnd() == 0 || j.LeaseEnd() > h.Died+limit+j.extraLease+j.slack) {
-		j.require(NoOrphan)
+		j.Require(NoOrphan)
 		j.violate(NoOrphan, trace.OutlivesOwner, h, j.ownerSince(h), j.blocksFor(h))
 	}
 }
@@ -46,16 +46,16 @@ func (j *Judge) MustOwn(holders ...*Holder) *Holder {
 	waits := slices.IndexFunc(holders, func(h *Holder) bool { return h.Waits })
 	switch {
 	case owner == nil && waits >= 0:
-		j.require(BoundedWait)
+		j.Require(BoundedWait)
 		j.violate(BoundedWait, trace.FreeTooLong, nil, j.ownerSince(nil), i18n.Sprintf("the lock is free, but %s still waits for it", holders[waits].Name))
 	case owner == nil || owner.Inside || j.LeaseEnd() > 0 && j.LeaseEnd() <= j.clock()+Promptly:
 	case j.longDead(owner):
-		j.require(NoOrphan)
+		j.Require(NoOrphan)
 		j.violate(NoOrphan, trace.HeldByDead, owner, j.ownerSince(owner), j.blocksFor(owner))
 	case owner.Waits:
 		j.lockedOut(owner)
 	case !owner.Dead:
-		j.require(NoOrphan)
+		j.Require(NoOrphan)
 		j.violate(NoOrphan, trace.NotReleased, owner, j.ownerSince(owner), i18n.Sprintf("%s does not use its lock any more, but has not released it", owner.Name))
 	}
 	return nil

@@ -57,12 +57,12 @@ func (j *Judge) NextCheck() time.Duration {
 func (j *Judge) Endless() {
 	for _, h := range j.holders {
 		if h.Waits && j.clock() > h.BudgetEnd {
-			j.require(BoundedWait)
+			j.Require(BoundedWait)
 			j.stillWaiting(h)
 			return
 		}
 	}
-	j.require(Sound)
+	j.Require(Sound)
 	j.violate(Sound, trace.EndlessCall, nil, 0, i18n.Text("a call does not return, or never stops sending commands"))
 }
 

@@ -76,7 +76,7 @@ func resultWord(f userlock.Finding) string {
 // result.
 func everydayTable(c userlock.Conclusion, result func(userlock.Finding) string) (text string) {
 	all := slices.Concat(c.Races, c.ServerRaces)
-	for _, race := range races.All() {
+	for _, race := range append(races.All(), races.FixedSequences()...) {
 		var shown *userlock.Finding
 		for i, f := range all {
 			if race.Further() && f.Race == race.Name && f.Verdict != verdict.NotOffered && (shown == nil || shown.Verdict != verdict.Broken) {

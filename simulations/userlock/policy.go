@@ -45,6 +45,9 @@ var policy = map[verdict.Verdict][]struct {
 		// With PROMISES, nothing else counts.
 		{none, func(k check) bool { return k.lock.selected }},
 
+		// A fixed sequence relies only on what the lock shows in plain use.
+		{violation, func(k check) bool { return k.race.Sequence }},
+
 		// An exploration reports only what it checks, and what no lock may do.
 		{violation, func(k check) bool { return k.Race == "" }},
 

@@ -26,6 +26,8 @@ func TestMain(m *testing.M) {
 	if behaviour := os.Getenv("PROGRAM_BEHAVIOUR"); behaviour != "" {
 		if words, limited := strings.CutPrefix(behaviour, limitedPrefix); limited {
 			runLimitedProgram(words)
+		} else if bug, renews := strings.CutPrefix(behaviour, renewingPrefix); renews {
+			runRenewingProgram(bug)
 		} else {
 			runProgram(behaviour)
 		}

@@ -6,9 +6,11 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
 )
 
 // The name of a race that runs in real time ends with one of these.
@@ -40,20 +42,35 @@ func (s *session) whyLeaseIsTooLong(longest time.Duration) string {
 func (s *session) serverStep(server realredis.Redis, race races.Race, place string) step {
 	subject, traits := s.kind.inRealTime(), s.traits
 	traits.RealTime = true
+	scenario := race.For(traits)
+	story := scenario.Story
+	scenario.Story = func(w *world.World) {
+		w.Check(judge.OwnerOnly) // as in raceStep
+		story(w)
+	}
 	play := func() verdict.Report {
-		report, err := realredis.Play(s.t, race.For(traits), subject, race.Lease(), server)
+		report, err := realredis.Play(s.t, scenario, subject, race.Lease(), server)
 		if err != nil {
 			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.ServerFailed, Reason: err.Error()}
 		}
 		return report
 	}
 	return step{Finding{Step: race.Name + place, Race: race.Name, OnServer: true}, func(f Finding) Finding {
-		report := play()
-		if report.Verdict == verdict.Broken && traits.Renews != nil && report.Trace.Has(trace.LeaseEnded) && undisturbed(report.Trace) {
-			report = play() // on a busy machine, a correct watchdog can be too late once
+		found := f.with(play())
+		if traits.Renews != nil && mayBeLateRenewal(found, race) {
+			found = f.with(play())
 		}
-		return f.with(report)
+		return found
 	}}
+}
+
+// mayBeLateRenewal reports whether a busy machine can explain a violation: there, a correct watchdog can be too late once.
+func mayBeLateRenewal(f Finding, race races.Race) bool {
+	if f.Verdict != verdict.Broken || f.Run == nil {
+		return false
+	}
+	lost := f.hasEvent(trace.LeaseEnded) || f.hasEvent(trace.Told)
+	return lost && (race.Sequence || undisturbed(f.Run.Trace))
 }
 
 // notSimulated is in the place of the simulated race.

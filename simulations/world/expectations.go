@@ -71,5 +71,16 @@ func (w *World) MustRest(a *Actor) {
 	}
 }
 
+// MustBecomeFree breaks a promise unless the lock becomes free within three leases. No process may still use it.
+func (w *World) MustBecomeFree() {
+	for i := 0; i < 30 && w.judge.Owner() != nil; i++ {
+		w.Advance(TTL / 10)
+	}
+	w.judge.NotReleased()
+}
+
+// Check lets a violation of another promise end the run, too.
+func (w *World) Check(promise judge.Invariant) { w.judge.Require(promise) }
+
 // ExcuseWakeUp allows the waiter to miss a wake-up, and to notice a free lock only one lease later.
 func (w *World) ExcuseWakeUp(a *Actor) { w.judge.WakeUpLost(&a.holder) }

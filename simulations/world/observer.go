@@ -56,7 +56,7 @@ func (o observer) Departs(p *sim.Process, step *sim.Step) {
 		a.pausedUntil = now
 		o.judge.ShowPause(&a.holder, step.Since)
 	}
-	a.holder.Delayed = now > step.Since || p.Far() || p.LosesRequest()
+	a.holder.Delayed = now > step.Since+o.clock.Slack() || p.Far() || p.LosesRequest()
 	if step.Context.Err() != nil { // the client nearly always refuses to send it, so the lock may return late
 		a.sentLate = now
 	}

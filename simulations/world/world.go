@@ -36,6 +36,7 @@ type World struct {
 	actors   []*Actor
 
 	faultPlanned bool   // the scenario wants a fault at one command
+	failsFast    bool   // see FailFast
 	untested     string // see Untested
 	skipped      bool
 	point        int // see Point

@@ -1,0 +1,179 @@
+package userlock
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"os"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/verdict"
+)
+
+// The runs overlap, because they mostly sleep.
+func TestSequencesInRealTime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	server := realredis.Start(t)
+	connect := realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}
+	play := func(t *testing.T, bug, name string) (Finding, Conclusion) {
+		notifies := name == "work-after-wait" // elsewhere, the report of a loss would make up for the bug
+		lock := programWith(t, renewingPrefix+bug)
+		if notifies {
+			lock.Program = "OFFERS=lost " + lock.Program
+		}
+		s := &session{request: request{Lock: lock}, t: t}
+		s.useKind()
+		defer s.kind.(*program).processes.Close()
+		s.traits = races.Traits{Renews: []string{"TryLock", "Lock"}, Notifies: notifies}
+		race, err := races.Find(name)
+		require.NoError(t, err)
+		step := s.serverStep(connect, race, InRealTime)
+		found := step.run(step.Finding)
+		if found.Reason == realredis.ErrSlow.Error() {
+			t.Skip(found.Reason)
+		}
+		promises := []judge.Invariant{judge.OwnerOnly, judge.NoOrphan, judge.Told}
+		return found, Conclusion{Judged: Judged{Promises: promises, OnlyCrashes: true}}
+	}
+	var all sync.WaitGroup
+	defer all.Wait()
+	for _, test := range []struct {
+		bug, race string
+		want      Consequence
+	}{
+		{"stops after the release", "failed-unlock", Blocked},
+		{"trusts its flag", "try-after-loss", TwoHolders},
+		{"keeps the stop signal", "use-after-loss", TwoHolders},
+		{"keeps the first period", "two-ttls", TwoHolders},
+		{"counts from the start of the wait", "work-after-wait", Delay},
+		{"takes by force", "work-after-wait", TwoHolders},
+	} {
+		all.Go(func() {
+			t.Run(test.bug, func(t *testing.T) {
+				found, _ := play(t, "", test.race)
+				require.Equal(t, verdict.Holds, found.Verdict, "%s%s", found.Reason, found.Story)
+				found, c := play(t, test.bug, test.race)
+				require.True(t, c.isViolation(found), "%s%s", found.Reason, found.Story)
+				require.Equal(t, test.want, found.Consequence(), found.Story)
+			})
+		})
+	}
+}
+
+// renewingPrefix marks the behaviours of renewingLock.
+const renewingPrefix = "renewing: "
+
+// renewingLock is a lock with a watchdog, which is correct without a bug.
+type renewingLock struct {
+	*redis.Client
+	bug, key, token string
+	held            bool
+	period          time.Duration
+	stop            chan struct{}
+	validUntil      atomic.Int64 // in Unix milliseconds
+}
+
+func runRenewingProgram(bug string) {
+	options, err := redis.ParseURL(os.Getenv("REDIS_URL"))
+	if err != nil {
+		panic(err)
+	}
+	ctx, client := context.Background(), redis.NewClient(options)
+	var l *renewingLock
+	for {
+		call, err := client.BLPop(ctx, 0, "lab:calls").Result()
+		if err != nil {
+			return
+		}
+		name, argument, _ := strings.Cut(call[1], " ")
+		var ttl, limit time.Duration
+		_, _ = fmt.Sscan(argument, &ttl, &limit)
+		var result any = "ok"
+		switch name {
+		case "new":
+			l = &renewingLock{Client: client, bug: bug, key: "lock:{" + argument + "}", stop: make(chan struct{}, 1)}
+			result = "ok lock " + os.Getenv("OFFERS")
+		case "try", "lock":
+			result, err = l.wait(ctx, ttl*time.Millisecond, limit*time.Millisecond)
+		case "lost":
+			result = time.Now().UnixMilli() > l.validUntil.Load()
+		case "unlock":
+			err = l.unlock(ctx)
+		}
+		if err != nil {
+			result = "error " + err.Error()
+		}
+		client.RPush(ctx, "lab:results", fmt.Sprint(result))
+	}
+}
+
+func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool, error) {
+	if l.held && l.bug == "trusts its flag" {
+		return true, nil
+	}
+	for start, token := time.Now(), rand.Text(); ; time.Sleep(ttl / 10) {
+		sent := time.Now()
+		if l.bug == "takes by force" && time.Since(start) > ttl/2 {
+			l.Del(ctx, l.key)
+		}
+		acquired, err := l.SetNX(ctx, l.key, token, ttl).Result()
+		if l.bug == "counts from the start of the wait" {
+			sent = start
+		}
+		if acquired {
+			l.begin(ctx, token, sent, ttl)
+		}
+		if acquired || err != nil || time.Since(start) > limit {
+			return acquired, err
+		}
+	}
+}
+
+// begin starts the watchdog of a lease that was requested at the time sent.
+func (l *renewingLock) begin(ctx context.Context, token string, sent time.Time, ttl time.Duration) {
+	if l.period == 0 || l.bug != "keeps the first period" {
+		l.period = ttl / 4
+	}
+	if l.bug != "keeps the stop signal" {
+		l.stop = make(chan struct{}, 1)
+	}
+	l.held, l.token = true, token
+	l.validUntil.Store(sent.Add(ttl * 8 / 10).UnixMilli())
+	go l.renew(ctx, token, ttl, l.period, l.stop)
+}
+
+func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time.Duration, stop chan struct{}) {
+	const script = ifOwner + "return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+	for {
+		select {
+		case <-stop:
+			return
+		case sent := <-time.After(period):
+			if renewed, _ := l.Eval(ctx, script, []string{l.key}, token, ttl.Milliseconds()).Bool(); !renewed {
+				return
+			}
+			l.validUntil.Store(sent.Add(ttl * 8 / 10).UnixMilli())
+		}
+	}
+}
+
+func (l *renewingLock) unlock(ctx context.Context) error {
+	err := l.Eval(ctx, ifOwner+"return redis.call('DEL', KEYS[1])", []string{l.key}, l.token).Err()
+	if l.held && (err == nil || l.bug != "stops after the release") {
+		l.stop <- struct{}{}
+		l.held = false
+	}
+	return err
+}
