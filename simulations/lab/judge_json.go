@@ -7,9 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -41,36 +39,6 @@ type (
 		Explorations   []jsonStep           `json:"explorations"`
 		Sequences      []jsonStep           `json:"sequences"`
 		Rules          []jsonStep           `json:"rules"`
-	}
-
-	// jsonViolation shows how a promise breaks.
-	jsonViolation struct {
-		Promise     judge.Invariant      `json:"promise"`
-		Text        string               `json:"text"`
-		Consequence userlock.Consequence `json:"consequence"`
-		Solution    string               `json:"solution,omitempty"`
-		Race        string               `json:"race,omitempty"`
-		Schedule    string               `json:"schedule,omitempty"`
-		Replay      string               `json:"replay,omitempty"`
-		Timeline    string               `json:"timeline,omitempty"`
-		Events      []jsonEvent          `json:"events"`
-	}
-
-	jsonEvent struct {
-		Seconds float64 `json:"seconds"`
-		Process string  `json:"process,omitempty"`
-		Action  string  `json:"action"`
-		Result  string  `json:"result,omitempty"`
-		Owner   string  `json:"owner,omitempty"`
-
-		Repeated int                `json:"repeated,omitempty"`
-		Group    jsonGroup          `json:"repeated_group,omitzero"`
-		Conflict trace.ConflictKind `json:"conflict,omitempty"`
-	}
-
-	jsonGroup struct {
-		Events int `json:"events"`
-		Times  int `json:"times"`
 	}
 
 	// jsonStep is the result of a race, an exploration, the sequences of calls or a rule of the contract.
@@ -115,29 +83,14 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 		result.Races[i].NotPromised = !c.Counts(f)
 	}
 	for _, f := range c.Violations {
-		violation := jsonViolation{Promise: f.Invariant, Text: f.Sentence(), Race: f.Race, Replay: replayLockCommand(lock, c, f), Events: []jsonEvent{}}
-		violation.Consequence, violation.Solution = f.Consequence(), c.Solution(f)
-		result.Consequence = cmp.Or(result.Consequence, violation.Consequence)
-		if f.Run != nil {
-			violation.Schedule, violation.Timeline = f.Run.Schedule, drawing.RawLanes(f.Run.Trace)
-			for _, step := range drawing.RawSteps(f.Run.Trace) {
-				action := cmp.Or(step.Action, withoutProcess[step.Kind])
-				violation.Events = append(violation.Events, jsonEvent{
-					Seconds: step.At.Seconds(), Process: step.Actor, Action: action, Result: step.Result, Owner: step.Owner,
-					Repeated: step.Repeated, Group: jsonGroup{step.Group.Steps, step.Group.Times}, Conflict: step.Conflict.Kind,
-				})
-			}
-		}
-		result.Violations = append(result.Violations, violation)
+		result.Consequence = cmp.Or(result.Consequence, f.Consequence())
+		result.Violations = append(result.Violations, violationAsJSON(lock, c, f))
 	}
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
 	return encoder.Encode(result)
 }
-
-// withoutProcess describes the events that a timeline has beside its lanes.
-var withoutProcess = map[trace.Kind]string{trace.LeaseEnded: "lease ends", trace.StillFree: "lock is still free"}
 
 func jsonSteps(findings ...[]userlock.Finding) []jsonStep {
 	steps := []jsonStep{}

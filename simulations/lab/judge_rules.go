@@ -36,7 +36,7 @@ func rulesNotKept(rules []userlock.Finding) string {
 	if general.broken == 0 {
 		return ""
 	}
-	return i18n.Sprintf("General rules: %s, which does not affect the verdict.", general.counts()) + "\n"
+	return paragraph(i18n.Sprintf("General rules: %s, which does not affect the verdict.", general.counts()))
 }
 
 func groupRules(rules []userlock.Finding) (general, conventions ruleGroup) {

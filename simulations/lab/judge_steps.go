@@ -18,9 +18,7 @@ func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text str
 		if c.Races != nil {
 			text = "\n" + raceTable(lock, c) + "\n"
 		}
-		text += explorations(c) + sequences(c)
-	} else {
-		text = paragraph(i18n.Text("SHOW=all shows the result of each race and rule."))
+		text += explorations(c) + sequencesText(c)
 	}
 	switch {
 	case c.Rules == nil:
@@ -31,11 +29,14 @@ func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text str
 	case c.Verdict == verdict.Holds:
 		text += rulesNotKept(c.Rules)
 	}
+	if !show.steps {
+		text += paragraph(i18n.Text("SHOW=all shows the result of each race and rule."))
+	}
 	return text
 }
 
-// sequences says which promises hold in the sequences of calls.
-func sequences(c userlock.Conclusion) string {
+// sequencesText says which promises hold in the sequences of calls.
+func sequencesText(c userlock.Conclusion) string {
 	lines := ""
 	for _, f := range c.Sequences {
 		switch f.Verdict {
@@ -64,7 +65,11 @@ func explorations(c userlock.Conclusion) (text string) {
 		checked, count := promiseNames(f, f.Checked...), countSchedules(f.Schedules)
 		switch f.Verdict {
 		case verdict.Broken:
-			lines += i18n.Sprintf("BROKEN  %s, after %s", promiseNames(f, f.Invariant), count) + "\n"
+			line := i18n.Sprintf("BROKEN  %s, after %s", promiseNames(f, f.Invariant), count)
+			if f.Schedules == 0 { // the checks before the exploration have found it
+				line = verdictColumn(f.Verdict) + promiseNames(f, f.Invariant)
+			}
+			lines += line + "\n"
 		case verdict.Holds:
 			line := i18n.Sprintf("holds   %s, %s", checked, count) + "\n"
 			if drawing.Width(line) > markdown.Width-2 {

@@ -45,6 +45,9 @@ func (s *session) replayStep() step {
 			return f.with(verdict.Report{Verdict: verdict.NotJudged, Reason: s.whyNoSchedules()})
 		}}
 	}
+	if rule, found := s.ruleReplayStep(); found {
+		return rule
+	}
 	if s.Race != "" {
 		for _, step := range s.kind.realTimeSteps() {
 			if step.Race == s.Race {

@@ -117,7 +117,7 @@ func (c Conclusion) worstViolations() (worst []Finding) {
 
 // asViolation tells the story of a rule that policy counts as a violation.
 func (f Finding) asViolation() Finding {
-	v := Finding{Verdict: verdict.Broken, RuleName: f.RuleName, Cause: f.Cause, Admitted: f.Admitted, Message: f.Failure()}
+	v := Finding{Verdict: verdict.Broken, RuleName: f.RuleName, Cause: f.Cause, Admitted: f.Admitted, Message: f.Failure(), Transcript: f.Transcript}
 	v.Invariant = judge.Exclusion
 	if f.panicsInValidUse() {
 		v.Invariant = judge.Sound

@@ -167,8 +167,11 @@ func (f Finding) Title() string {
 	return i18n.Lookup(f.Step)
 }
 
-// Replay returns the race, the schedule or the sequence that repeats the run; "" if there is none.
+// Replay returns the race, the schedule, the sequence or the rule that repeats the run; "" if there is none.
 func (f Finding) Replay() string {
+	if f.RuleName != "" {
+		return ruleSchedule(f.RuleName)
+	}
 	if f.Race == "" && f.Run != nil {
 		return f.Run.Schedule
 	}
@@ -215,6 +218,9 @@ func (f Finding) Remark() string {
 // render fills the fields that are not in JSON. Only the parent process calls it.
 func (f *Finding) render() {
 	f.Story = f.Message
+	if f.RuleName != "" {
+		f.Story = f.Transcript + f.Story
+	}
 	if f.Run != nil {
 		f.Story += f.Run.String()
 	}
