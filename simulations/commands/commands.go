@@ -136,8 +136,11 @@ func Stage(lock string) string {
 	return path.Base(lock)
 }
 
-// IsSchedule reports whether the argument that names a run is a schedule, and not a race.
-func IsSchedule(run string) bool { return run != "" && strings.ContainsAny(run[:1], "ABCD") }
+// IsSchedule reports whether the argument that names a run is a schedule, and not a race. A schedule begins with a
+// process, or with its kind and a colon: "calls:a.try,a.unlock".
+func IsSchedule(run string) bool {
+	return strings.IndexAny(run, "ABCD") == 0 || strings.Contains(run, ":")
+}
 
 // programLine returns the shortest form of the same command for the lab's program. It returns "" for a target that
 // runs other programs, and for an empty argument: PowerShell does not pass one on.
