@@ -82,7 +82,8 @@ func sendTwice(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) er
 func (rt *ruleTest) sentTwice() {
 	client := rt.connect()
 	client.AddHook(clienthook.Hook(sendTwice))
-	l := rt.subject.New(client, rt.name)
+	rt.transcript.recordCommands("A", client) // after sendTwice, so that it sees both
+	l := rt.lockOf(client, rt.name)
 	taken, err := l.TryLock(rt.ctx, lease)
 	value := rt.tokenInKey()
 	if value == "" { // neither command has taken the lock

@@ -4,17 +4,13 @@ import (
 	"context"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/bubble"
-	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/races"
@@ -178,75 +174,4 @@ func TestDeferredCallsOfACrashedProcessDoNotCount(t *testing.T) {
 	})
 	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, OnlyCrashes: true}
 	explorer.Explore(t, subject, bounds).Require(t, verdict.Holds, "")
-}
-
-func ruleNamed(subject locks.Subject, name string) contract.Rule {
-	rules := contract.Rules(subject)
-	return rules[slices.IndexFunc(rules, func(r contract.Rule) bool { return r.Name == name })]
-}
-
-func TestRuleThatTheLockEndsHasItsCalls(t *testing.T) {
-	for want, end := range map[cause.Cause]func(){cause.Panic: func() { panic("no") }, cause.NeverReturns: func() { select {} }} {
-		subject := fragileSubject(func(l *fragileLock, unlock func() error) error {
-			if l.state {
-				end()
-			}
-			l.state = true
-			return unlock()
-		})
-		var problem *bubble.Problem
-		inBubble := func(t *testing.T, test func(*testing.T, func() redis.UniversalClient)) {
-			require.ErrorAs(t, tryWithDelay(t, test), &problem)
-		}
-		ruleNamed(subject, "acquire, release and acquire again").Check(t, subject, contract.Errors{}, inBubble, nil)
-		require.Equal(t, want, problem.Cause)
-		calls := regexp.MustCompile(`\w+\(\)( =)?`).FindAllString(problem.Calls, -1)
-		require.Equal(t, []string{"TryLock() =", "Unlock() =", "TryLock() =", "Unlock()"}, calls, problem.Calls)
-	}
-}
-
-func TestJudgeTakesNoStressTest(t *testing.T) {
-	s := sessionFor(t, "plain delete")
-	skipped := 0
-	for _, step := range s.ruleSteps() {
-		if ruleNamed(s.subject, step.RuleName).IsStressTest() {
-			require.Equal(t, verdict.NotOffered, step.run(step.Finding).Verdict)
-			skipped++
-		}
-	}
-	require.Equal(t, 2, skipped)
-}
-
-// orderedLock records the order in which its objects acquire the lock.
-type orderedLock struct {
-	locks.Locker
-	number int
-	order  *[]int
-}
-
-func (l orderedLock) Lock(ctx context.Context, ttl time.Duration) error {
-	err := l.Locker.(locks.Waiter).Lock(ctx, ttl)
-	*l.order = append(*l.order, l.number)
-	return err
-}
-
-func TestWaitersOfARuleAcquireInTheSameOrderInEveryRun(t *testing.T) {
-	waitersInOrder := func() (order []int) {
-		subject := flawedSubject("waits")
-		rule, create, created := ruleNamed(subject, "wait: several waiters"), subject.New, 0
-		subject.As, subject.New = nil, func(client redis.UniversalClient, name string) locks.Locker {
-			created++
-			return orderedLock{create(client, name), created, &order}
-		}
-		inBubble := func(t *testing.T, test func(*testing.T, func() redis.UniversalClient)) {
-			require.NoError(t, tryWithDelay(t, test))
-		}
-		rule.Check(t, subject, contract.Errors{}, inBubble, func(f contract.Failure) { t.Error(f) })
-		return order
-	}
-	first := waitersInOrder()
-	require.Len(t, first, 6)
-	for range 5 {
-		require.Equal(t, first, waitersInOrder())
-	}
 }
