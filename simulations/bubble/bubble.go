@@ -74,6 +74,8 @@ type run struct {
 	returned bool          // f has returned
 	ended    chan struct{} // closed after that
 
+	ignoresLeaks bool
+
 	describeCalls atomic.Pointer[func() string] // see DescribeCalls
 
 	mu            sync.Mutex
@@ -104,6 +106,10 @@ func AtEnd(f func()) bool {
 	return true
 }
 
+// IgnoreLeaks lets the current bubble end without a Problem if the lock leaves something behind. Explaining that takes
+// longer with each goroutine that any bubble has left.
+func IgnoreLeaks() { currentRun().ignoresLeaks = true }
+
 func (r *run) cleanUp() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -119,6 +125,9 @@ func (r *run) finish(t *testing.T) error {
 	panicked := r.guard.Panicked
 	if r.guard.Failed || r.returned && r.test.Failed() {
 		t.FailNow()
+	}
+	if r.ignoresLeaks && r.returned {
+		return nil
 	}
 	if problem := r.leaks(panicked != nil); problem != nil {
 		return problem

@@ -41,6 +41,15 @@ func (rt *Runtime) TraceCommandHead(name, firstArg string) trace.Command {
 }
 
 func (rt *Runtime) traceReply(cmd redis.Cmder, err error) trace.Reply {
+	reply := TraceReply(cmd, err)
+	if err == nil {
+		reply.Text = rt.Labels.Reply(cmd, reply.Text)
+	}
+	return reply
+}
+
+// TraceReply is the reply to a command as a trace shows it, but with its tokens.
+func TraceReply(cmd redis.Cmder, err error) trace.Reply {
 	switch {
 	case errors.Is(err, redis.Nil):
 		return trace.Reply{Nil: true}
@@ -55,7 +64,7 @@ func (rt *Runtime) traceReply(cmd redis.Cmder, err error) trace.Reply {
 		}
 		return trace.Reply{Error: true, Text: message}
 	}
-	return trace.Reply{Text: rt.Labels.Reply(cmd, replyText(cmd))}
+	return trace.Reply{Text: replyText(cmd)}
 }
 
 // OtherReply is the text of a reply that is no single value.

@@ -1,0 +1,132 @@
+package sequences
+
+import (
+	"time"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
+)
+
+// conventions are what a lock does in its plainest use. Correct locks differ in them.
+type conventions struct {
+	terms    map[method]terms // of each method that acquires a free lock
+	keyShows bool             // the key exists while the lock is held, and only then
+	names    bool             // locks with different names are independent
+	releases bool             // Unlock frees the lock at once
+	reusable bool             // an object can acquire again after Unlock
+	counts   bool             // a holder can acquire again, and then holds the lock until its second Unlock
+}
+
+// terms are what a success gives to the caller.
+type terms struct {
+	lease  time.Duration // 0: the lock ends with the context of the call
+	renews bool
+	tells  bool // the lock has a Context that has not ended
+}
+
+// watches reports whether the lock does anything between its calls.
+func (c conventions) watches() bool {
+	for _, offered := range c.terms {
+		if offered.renews || offered.tells {
+			return true
+		}
+	}
+	return false
+}
+
+// longTTL is so long that a watchdog with its period cannot keep a lease of the usual TTL.
+const longTTL = 5 * world.TTL
+
+func (m method) ttl() time.Duration {
+	if m == tryLockLong {
+		return longTTL
+	}
+	return world.TTL
+}
+
+// learn finds the conventions. If that is impossible, it returns the report for the whole search.
+func (s *search) learn() *verdict.Report {
+	c := &s.conventions
+	c.terms = map[method]terms{}
+	lessons := []func(*run){
+		(*run).learnRelease, (*run).learnNames, (*run).learnReuse, (*run).learnCounting,
+		func(r *run) { r.learnTerms(tryLock) },
+		func(r *run) { r.learnTerms(tryLockLong) },
+		func(r *run) { r.learnTerms(lock) },
+	}
+	for _, lesson := range lessons { // if one panics, the search finds that again, with a sequence
+		r := s.newRun(nil)
+		r.learning = true
+		if found := r.inBubble(func() { lesson(r) }); found.final {
+			report := found.report()
+			report.Schedule = ""
+			return &report
+		}
+	}
+	if c.terms[tryLock].lease == 0 {
+		return &verdict.Report{Verdict: verdict.NotOffered, Reason: i18n.Text("the lock does not work in its plainest use")}
+	}
+	if c.terms[tryLockLong].lease < 2*c.terms[tryLock].lease || !c.keyShows { // the TTL makes no known difference
+		delete(c.terms, tryLockLong)
+	}
+	return nil
+}
+
+func (r *run) learnRelease() {
+	o := r.objects[other] // the key of another name than the usual one may be unknown
+	if !r.call(o, tryLock).ok {
+		return
+	}
+	shown := r.server.TTL(o.name.key) > 0
+	r.call(o, unlock)
+	r.sleep(judge.Promptly)
+	r.conventions.keyShows = shown && !r.server.Exists(o.name.key)
+	r.conventions.releases = r.isFree(o.name)
+}
+
+func (r *run) learnNames() {
+	r.conventions.names = r.call(r.objects[first], tryLock).ok && r.isFree(r.objects[other].name)
+}
+
+func (r *run) learnReuse() {
+	a := r.objects[first]
+	r.call(a, tryLock)
+	r.call(a, unlock)
+	r.conventions.reusable = r.call(a, tryLock).ok
+}
+
+func (r *run) learnCounting() {
+	a := r.objects[first]
+	r.call(a, tryLock)
+	start := time.Now()
+	if r.call(a, tryLock).ok && time.Since(start) < judge.Promptly { // it has not waited for the end of its own lease
+		r.call(a, unlock)
+		r.sleep(judge.Promptly)
+		r.conventions.counts = r.conventions.releases && !r.isFree(a.name)
+	}
+}
+
+func (r *run) learnTerms(m method) {
+	a := r.objects[first]
+	if _, waits := r.create(a).(locks.Waiter); m == lock && !waits {
+		return
+	}
+	success := r.call(a, m)
+	if !success.ok {
+		return
+	}
+	found := terms{lease: r.subject.LeaseOf(m.ttl()), tells: success.context != nil && success.context.Err() == nil}
+	if r.conventions.keyShows {
+		found.lease = min(found.lease, (r.server.TTL(a.name.key) + gap).Round(10*gap))
+	}
+	if found.lease == 0 || r.isFree(a.name) && time.Since(success.at) < judge.Promptly {
+		r.conventions.terms[m] = terms{}
+		return
+	}
+	r.sleep(3 * found.lease)
+	found.renews = !r.isFree(a.name) && !r.over
+	r.conventions.terms[m] = found
+}

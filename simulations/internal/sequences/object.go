@@ -1,0 +1,176 @@
+package sequences
+
+import (
+	"context"
+	"fmt"
+	"testing/synctest"
+	"time"
+
+	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/trace"
+)
+
+// name is the name of a lock, with what the run knows about its key. That is only a hint: whether the lock is free is
+// always decided by a witness.
+type name struct {
+	text, key string
+	index     int // 0 for the usual name, 1 for that of a3
+
+	owner   *object              // whose call has created the key; nil: there is no key
+	ends    time.Time            // zero: the key does not expire
+	callers map[*process]*object // that last tried to acquire the lock
+
+	fence    int64   // the highest fencing token
+	fencedBy *object // has got it
+}
+
+// object is a lock object, with what its caller knows.
+type object struct {
+	label   string // "a2"
+	process *process
+	name    *name
+	locker  locks.Locker // nil until its first call
+	calls   chan func()  // each object has its own goroutine, which a lock may take for the holder
+	inCall  bool
+
+	used       bool // it has been called
+	hadFault   bool // in one of its calls
+	unsure     bool // its last call had a fault, or was an attempt after such a call
+	unpaired   int  // successes minus calls of Unlock
+	unreleased int  // the same, without the calls that had a fault
+	depth      int  // the unpaired successes since it last began to rely on the lock
+
+	renews  bool            // after each of the unpaired successes
+	lease   time.Duration   // of its last success
+	until   time.Time       // the caller relies on the lock until then,
+	context context.Context // or until this ends; nil: the lock has no Context
+	entered int             // the event of its last success, counted from 1
+
+	removedBy *object // whose call has deleted its key; nil: none has
+	removedAt int     // that event
+}
+
+// relies reports whether the caller may assume that it holds the lock.
+func (o *object) relies() bool {
+	return time.Now().Before(o.until) && (o.context == nil || o.context.Err() == nil)
+}
+
+// result is what a call has returned.
+type result struct {
+	returned bool
+	ok       bool // it has acquired or released the lock
+	err      error
+	at       time.Time
+	context  context.Context // after an acquisition; nil: the lock has none
+	fence    *int64          // the same
+}
+
+// gap is the time after each call, so that timers and tokens from the clock differ.
+const gap = time.Millisecond
+
+// patience is how many leases a call may take.
+const patience = 10
+
+// create returns the lock of an object, which it creates for the first call.
+func (r *run) create(o *object) locks.Locker {
+	if o.calls != nil {
+		return o.locker
+	}
+	r.start(o.process)
+	r.locked(func() {
+		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s = New(%q)", o.label, o.name.text)})
+	})
+	o.locker, o.calls = o.process.subject.New(o.process.client, o.name.text), make(chan func(), 1)
+	go func() {
+		defer bubble.Catch()
+		for call := range o.calls {
+			call()
+		}
+	}()
+	return o.locker
+}
+
+// call makes a call without a fault. It checks no rule.
+func (r *run) call(o *object, m method) result { return r.await(o, m, r.begin(o, m, r.lease*7/10)) }
+
+// begin starts a call. Only Lock has the time limit.
+func (r *run) begin(o *object, m method, timeLimit time.Duration) <-chan result {
+	done := make(chan result, 1)
+	if r.over {
+		close(done)
+		return done
+	}
+	r.create(o)
+	arguments := ""
+	r.locked(func() {
+		if m != unlock {
+			o.name.callers[o.process], arguments = o, trace.Seconds(m.ttl())
+		}
+		o.used, o.inCall = true, true
+		r.observe(nil)
+		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s.%s(%s)", o.label, m, arguments)})
+	})
+	o.calls <- func() { done <- invoke(o.locker, m, timeLimit) }
+	return done
+}
+
+func invoke(locker locks.Locker, m method, timeLimit time.Duration) result {
+	ctx, got := context.Background(), result{returned: true, ok: true}
+	switch m {
+	case unlock:
+		got.err = locker.Unlock(ctx)
+	case lock:
+		limited, cancel := context.WithTimeout(ctx, timeLimit)
+		defer cancel()
+		got.err = locker.(locks.Waiter).Lock(limited, m.ttl())
+	default:
+		got.ok, got.err = locker.TryLock(ctx, m.ttl())
+	}
+	got.ok, got.at = got.ok && got.err == nil, time.Now()
+	if notifier, tells := locker.(locks.LossNotifier); tells && got.ok && m != unlock {
+		got.context = notifier.Context()
+	}
+	if fencer, fences := locker.(locks.Fencer); fences && got.ok && m != unlock {
+		got.fence = new(fencer.FencingToken())
+	}
+	return got
+}
+
+// await returns the result of a call. If there is none, the run is over.
+func (r *run) await(o *object, m method, done <-chan result) (got result) {
+	select {
+	case got = <-done:
+	case <-time.After(patience * max(r.longestLease, m.ttl())):
+		r.neverReturns(o, m)
+	}
+	if !got.returned {
+		return got
+	}
+	synctest.Wait()
+	r.locked(func() {
+		o.inCall = false
+		r.recordResult(o, m, got)
+	})
+	time.Sleep(gap)
+	r.settle()
+	return got
+}
+
+// neverReturns ends the run. A lock may block like a mutex while its own process holds the name.
+func (r *run) neverReturns(o *object, m method) {
+	r.over = true
+	for _, holder := range r.all {
+		if holder.process == o.process && holder.name == o.name && holder.unreleased > 0 && m != unlock {
+			return
+		}
+	}
+	call := o.label + "." + m.String()
+	r.locked(func() { r.record(nil, trace.Event{Kind: trace.Busy, Actor: o.process.name, Call: call}) })
+	r.violate(violation{
+		severity: fails, promise: judge.Sound, conflict: trace.EndlessCall, object: o,
+		text: i18n.Sprintf("%s does not return", call),
+	})
+}

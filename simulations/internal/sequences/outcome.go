@@ -1,0 +1,93 @@
+package sequences
+
+import (
+	"cmp"
+	"slices"
+
+	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
+)
+
+// severity orders the outcomes of runs, the worst first.
+type severity int
+
+const (
+	twoHolders severity = iota
+	blocked
+	fails
+	delay
+	unjudged
+	harmless
+)
+
+// violation is a broken rule.
+type violation struct {
+	severity severity
+	promise  judge.Invariant
+	text     string
+	conflict trace.ConflictKind // "": the timeline has no mark
+	object   *object            // whose lock it concerns
+	event    int                // that breaks the rule and ends the timeline, counted from 1; 0: the last one
+	against  int                // the earlier event that it conflicts with; 0: none
+}
+
+// violate keeps a violation if its promise is checked, and if it is the worst of the run.
+func (r *run) violate(v violation) {
+	checked := r.bounds.Check == nil || v.promise == judge.Sound || slices.Contains(r.bounds.Check, v.promise)
+	if r.learning || !checked || r.worst != nil && r.worst.severity <= v.severity {
+		return
+	}
+	r.locked(func() {
+		v.event = cmp.Or(v.event, len(r.log.entries))
+		r.worst = &v
+	})
+	r.over = r.over || v.severity == twoHolders
+}
+
+// outcome is the result of a run.
+type outcome struct {
+	severity severity
+	next     []*step // that are worth trying after the sequence
+	final    bool    // no further run is possible, or would mean anything
+
+	run    *run
+	ending *verdict.Report // if no rule has decided
+}
+
+// outcome is called when the bubble has ended, with what the lock did to it.
+func (r *run) outcome(problem *bubble.Problem) outcome {
+	found := outcome{severity: harmless, run: r}
+	if lacks := r.server.Lacks(); lacks != "" { // all else may be a reaction to that
+		return outcome{severity: unjudged, final: true, run: r, ending: new(verdict.OfMissingFeature(lacks))}
+	}
+	if problem != nil {
+		found.severity, found.ending, found.final = unjudged, new(verdict.OfProblem(problem)), !problem.Cause.IsPanic()
+		if problem.Fault {
+			found.severity = fails
+		}
+	}
+	if r.worst != nil && r.worst.severity < found.severity {
+		found.severity, found.ending = r.worst.severity, nil
+	}
+	return found
+}
+
+func (o outcome) report() verdict.Report {
+	r := o.run
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	report, shown := verdict.Report{Verdict: verdict.Holds}, violation{object: r.objects[first], event: len(r.log.entries)}
+	if o.ending != nil {
+		report = *o.ending
+	} else if r.worst != nil {
+		shown = *r.worst
+		report.Verdict, report.Violation = verdict.Broken, judge.Violation{Invariant: shown.promise, Text: shown.text}
+	}
+	report.Trace, report.Schedule = r.log.timeline(shown), r.steps.String()
+	if report.Verdict == verdict.Broken && len(report.Trace) > 0 {
+		report.Violation.At = report.Trace[len(report.Trace)-1].At
+	}
+	return report
+}

@@ -1,0 +1,127 @@
+package sequences
+
+import (
+	"context"
+	"runtime"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/trace"
+)
+
+// process has its own copy of the lock's package, and one client for all its objects.
+type process struct {
+	name    string // "A"
+	subject locks.Subject
+	client  redis.UniversalClient // nil until the process starts
+
+	// The mutex of the run protects these.
+	fault      fault
+	faultEnds  time.Time // a call that insists must succeed in the end
+	lastSent   time.Time
+	quickSends int // commands in a row that followed each other without a pause
+}
+
+// start does nothing if the process runs already.
+func (r *run) start(p *process) {
+	if p.client != nil {
+		return
+	}
+	p.subject, p.client = r.subject, r.server.Connect()
+	if r.subject.As != nil {
+		p.subject = r.subject.As(int(p.name[0] - 'A'))
+	}
+	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		return r.roundTrip(ctx, p, cmds, send)
+	}))
+}
+
+// inject applies a fault to the commands of a process, for d at most.
+func (r *run) inject(p *process, f fault, d time.Duration) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	p.fault, p.faultEnds, p.quickSends = f, time.Now().Add(d), 0
+}
+
+// roundTrip takes commands to the server and back, and records them.
+func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, send clienthook.Send) error {
+	callers := new([32]uintptr)
+	runtime.Callers(3, callers[:])
+	time.Sleep(r.latency(ctx, p))
+	if r.closed.Load() {
+		runtime.Goexit() // a watchdog that is left over must not outlive its run
+	}
+	if ctx.Err() != nil {
+		return send(ctx, cmds) // the client refuses to send it
+	}
+	if r.depart(p, cmds, callers) == loseRequests {
+		return clienthook.Fail(cmds, sim.ErrNoReply)
+	}
+	err := r.server.Carry(cmds, func() error { return send(context.WithoutCancel(ctx), cmds) })
+	if redis.HasErrorPrefix(err, "NOSCRIPT") { // the client sends the text of the script next
+		return err
+	}
+	if r.arrive(p, cmds, err, callers) == loseReply {
+		return clienthook.Fail(cmds, sim.ErrNoReply)
+	}
+	return err
+}
+
+// depart returns the fault for a request.
+func (r *run) depart(p *process, cmds []redis.Cmder, callers *[32]uintptr) fault {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.commands++
+	r.observe(nil)
+	if time.Now().After(p.faultEnds) {
+		p.fault = noFault
+	}
+	if p.fault == loseRequests {
+		r.recordCommands(p, trace.Lost, cmds, nil, callers)
+	}
+	return p.fault
+}
+
+// arrive returns the fault for a reply.
+func (r *run) arrive(p *process, cmds []redis.Cmder, err error, callers *[32]uintptr) fault {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.observe(p)
+	r.recordCommands(p, trace.Carried, cmds, err, callers)
+	if p.fault != loseReply {
+		return noFault
+	}
+	p.fault = noFault
+	r.record(nil, trace.Event{Kind: trace.ReplyLost, Actor: p.name})
+	return loseReply
+}
+
+// A process that has sent maxQuickSends can only send sendsPerLease from then on, as on a slow network. Otherwise a lock
+// that polls would use up the work of the search, or stop the clock.
+const (
+	maxQuickSends = 8
+	sendsPerLease = 20
+)
+
+// latency returns how long the next request takes. The request still arrives well before the deadline of its context.
+func (r *run) latency(ctx context.Context, p *process) time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	latency := r.lease/sendsPerLease - time.Since(p.lastSent)
+	p.quickSends++
+	if latency <= 0 {
+		p.quickSends = 0
+	}
+	if deadline, limited := ctx.Deadline(); limited {
+		latency = max(gap, min(latency, time.Until(deadline)/4).Truncate(gap))
+	}
+	if p.quickSends <= maxQuickSends {
+		latency = 0
+	}
+	p.lastSent = time.Now().Add(latency)
+	return latency
+}

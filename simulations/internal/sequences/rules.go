@@ -1,0 +1,267 @@
+package sequences
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+)
+
+// The rules are:
+//
+//  1. Two callers never rely on one lock at the same time (checkOverlap). A caller relies on it until its Unlock, and at
+//     most until its Context ends. Without a Context, that is for its lease or, with a watchdog, until it is cut off.
+//  2. The lock becomes free if each success has had its Unlock, even one that failed (checkOrphans).
+//  3. The last Unlock of a holder frees the lock at once (checkReleased).
+//  4. A free lock is granted (checkRefusal), with a Context that has not ended and a new fencing token (checkSuccess).
+//  5. Every call returns (neverReturns), and none panics.
+
+// forever is longer than any run.
+const forever = 100_000 * time.Hour
+
+// acquire takes a step that calls TryLock or Lock.
+func (r *run) acquire(o *object, s *step) {
+	free := s.fault == noFault && r.shouldGrant(o)
+	r.longestLease = max(r.longestLease, r.conventions.terms[s.method].lease)
+	var got result
+	if s == lockLate {
+		got = r.waitForRival(o)
+	} else {
+		got = r.callWith(o, s.method, s.fault)
+	}
+	if free && !got.ok && got.returned {
+		got = r.checkRefusal(o, s.method, got)
+	}
+	o.unsure = !got.ok && (o.unsure || s.fault != noFault)
+	if got.ok {
+		r.enter(o, r.conventions.terms[s.method], got)
+	}
+}
+
+func (r *run) callWith(o *object, m method, f fault) result {
+	r.create(o)
+	start := time.Now()
+	r.inject(o.process, f, r.lease/2)
+	got := r.call(o, m)
+	r.inject(o.process, noFault, 0)
+	o.hadFault = o.hadFault || f != noFault
+	if f != noFault && time.Since(start) > gap { // the fault may have hit a renewal
+		r.excuseWatchdogs(o.process)
+	}
+	return got
+}
+
+// waitForRival calls Lock. The rival releases after almost a lease, unless the call has returned by then.
+func (r *run) waitForRival(o *object) result {
+	done := r.begin(o, lock, 2*r.lease)
+	for end := time.Now().Add(r.lease * 9 / 10); len(done) == 0 && time.Now().Before(end); {
+		r.sleep(r.lease / 20)
+	}
+	if b := r.objects[rival]; len(done) == 0 && b.unpaired > 0 {
+		r.leave(b, noFault)
+		r.call(b, unlock)
+	}
+	return r.await(o, lock, done)
+}
+
+// excuseWatchdogs is for a process that cannot reach Redis. Only a lock with a Context can tell its caller of that.
+func (r *run) excuseWatchdogs(p *process) {
+	for _, o := range r.all {
+		if o.process == p && o.renews && o.context == nil {
+			o.until = time.Time{}
+		}
+	}
+}
+
+// enter records a success, and what the caller relies on from now on.
+func (r *run) enter(o *object, offered terms, got result) {
+	again := o.unpaired > 0
+	r.locked(func() {
+		if !o.relies() {
+			o.depth = 0
+		}
+		o.unpaired, o.unreleased, o.depth = o.unpaired+1, o.unreleased+1, o.depth+1
+		o.renews, o.context, o.removedBy = offered.renews && (o.renews || !again), got.context, nil
+		o.lease = offered.lease
+		if o.name.owner != nil && !o.name.owner.relies() {
+			o.name.owner = o // the key may have been handed over
+		}
+		switch {
+		case offered.lease == 0:
+			o.until = time.Time{}
+		case o.renews || o.context != nil:
+			o.until = got.at.Add(forever)
+		case again: // a reentrant lock need not extend its lease
+			o.until = got.at.Add(2 * gap)
+			if o.name.owner == o && o.name.ends.After(o.until) {
+				o.until = o.name.ends.Add(-gap)
+			}
+		default: // a lock may round its lease down to seconds
+			o.until = got.at.Add(offered.lease - min(time.Second, offered.lease/2))
+		}
+		o.entered = r.record(o.name, trace.Event{Kind: trace.Entered, Actor: o.process.name})
+	})
+	if o.relies() {
+		r.checkOverlap(o)
+	}
+	if !again {
+		r.checkSuccess(o, offered, got)
+	}
+}
+
+// release takes a step that calls Unlock.
+func (r *run) release(o *object, f fault) {
+	last := o.unreleased == 1 && o.unpaired == 1
+	r.leave(o, f)
+	r.callWith(o, unlock, f)
+	if last && !o.hadFault {
+		r.checkReleased(o)
+	}
+}
+
+// leave records that the caller is about to call Unlock.
+func (r *run) leave(o *object, f fault) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	o.unpaired, o.depth, o.unsure = max(o.unpaired-1, 0), max(o.depth-1, 0), f != noFault
+	if f == noFault {
+		o.unreleased = max(o.unreleased-1, 0)
+	}
+	if o.depth == 0 || !r.conventions.counts || f != noFault {
+		o.until = time.Time{}
+	}
+}
+
+// isFree reports whether a new object of another process acquires the lock. That object releases it again.
+func (r *run) isFree(n *name) bool {
+	r.witnesses++
+	w := &object{label: fmt.Sprint(strings.ToLower(r.witness.name), r.witnesses), process: r.witness, name: n}
+	r.locked(func() { r.all = append(r.all, w) })
+	got := r.call(w, tryLock)
+	if got.ok {
+		r.enter(w, terms{lease: r.lease}, got)
+		r.leave(w, noFault)
+		r.call(w, unlock)
+	}
+	return got.ok
+}
+
+// checkHolders lets a witness try each lock that a caller relies on, unless the key shows that it is held.
+func (r *run) checkHolders() {
+	for _, o := range r.all {
+		if !r.over && o.relies() && (o.name.owner == nil || !r.conventions.keyShows) {
+			r.isFree(o.name)
+		}
+	}
+}
+
+// checkOverlap is for an object that has just acquired the lock.
+func (r *run) checkOverlap(o *object) {
+	for _, holder := range r.all {
+		if holder == o || holder.name != o.name || !holder.relies() {
+			continue
+		}
+		overlap := violation{severity: twoHolders, object: holder, against: holder.entered}
+		if by := holder.removedBy; by != nil {
+			deleted := overlap
+			deleted.promise, deleted.conflict, deleted.event = judge.OwnerOnly, trace.KeyDeleted, holder.removedAt
+			deleted.text = i18n.Sprintf("a call of %s deleted the lock that %s holds", by.label, holder.label)
+			r.violate(deleted)
+		}
+		if holder.context != nil {
+			untold := overlap
+			untold.promise, untold.conflict = judge.Told, trace.LossNotReported
+			untold.text = i18n.Sprintf("%s has acquired the lock, but the Context of %s has not ended", o.label, holder.label)
+			r.violate(untold)
+		}
+		overlap.promise, overlap.conflict = judge.Exclusion, trace.Overlap
+		overlap.text = i18n.Sprintf("%s and %s are in the critical section at the same time", holder.label, o.label)
+		r.violate(overlap)
+		holder.until = time.Time{} // the run continues if none of these promises is checked
+	}
+}
+
+// checkSuccess is for an object that has acquired the lock, and did not hold it before.
+func (r *run) checkSuccess(o *object, offered terms, got result) {
+	n := o.name
+	if offered.tells && !o.relies() && !o.hadFault && n.owner == o && time.Until(n.ends) > offered.lease/2 {
+		r.violate(violation{
+			severity: delay, promise: judge.Told, conflict: trace.FalseLoss, object: o,
+			text: i18n.Sprintf("%s has acquired the lock, but its Context has ended already", o.label),
+		})
+	}
+	if got.fence == nil {
+		return
+	}
+	if n.fencedBy != nil && n.fencedBy != o && *got.fence <= n.fence {
+		r.violate(violation{
+			severity: twoHolders, promise: judge.Fenced, conflict: trace.StaleWrite, object: o, against: n.fencedBy.entered,
+			text: i18n.Sprintf("%s has got the fencing token %d, after %s has got %d", o.label, *got.fence, n.fencedBy.label, n.fence),
+		})
+	}
+	n.fence, n.fencedBy = *got.fence, o
+}
+
+// shouldGrant reports whether nothing stands in the way of an acquisition. A process may refuse by itself until each of
+// its successes has been released.
+func (r *run) shouldGrant(o *object) bool {
+	held := slices.ContainsFunc(r.all, func(holder *object) bool { return holder.name == o.name && holder.unreleased > 0 })
+	return !held && o.name.owner == nil && (r.conventions.reusable || !o.used)
+}
+
+// checkRefusal tries again much later, because a lock may pause after errors, or wait for a queue to expire. It returns
+// the last result. After a fault, a lock may also demand Unlock with an error.
+func (r *run) checkRefusal(o *object, m method, got result) result {
+	if got.err != nil && slices.ContainsFunc(r.all, func(o *object) bool { return o.unsure }) {
+		return got
+	}
+	r.pass(patience * r.longestLease)
+	got = r.call(o, m)
+	refusal := len(r.log.entries)
+	if got.returned && !got.ok && r.isFree(o.name) {
+		r.violate(violation{
+			severity: fails, promise: judge.Sound, object: o, event: refusal,
+			text: i18n.Sprintf("%s cannot acquire the lock any more, although it is free", o.label),
+		})
+	}
+	return got
+}
+
+// checkReleased is for a holder whose last Unlock has returned.
+func (r *run) checkReleased(o *object) {
+	if !r.conventions.keyShows || !r.conventions.releases || o.name.owner != o {
+		return
+	}
+	r.pass(judge.Promptly)
+	if o.name.owner == o && !r.isFree(o.name) && !r.over {
+		r.violate(violation{
+			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: o, against: o.entered,
+			text: i18n.Sprintf("%s has called Unlock, but has not released its lock", o.label),
+		})
+	}
+}
+
+// checkOrphans is for the end of a sequence.
+func (r *run) checkOrphans() {
+	r.pass(3 * r.longestLease)
+	for _, o := range []*object{r.objects[first], r.objects[other]} {
+		n := o.name
+		if r.conventions.keyShows && n.owner == nil || len(n.callers) == 0 || r.isFree(n) {
+			continue
+		}
+		if n.owner != nil {
+			o = n.owner
+		}
+		r.pass(r.longestLease) // the first attempt may have cleaned up
+		if !r.isFree(n) && !r.over {
+			r.violate(violation{
+				severity: blocked, promise: judge.NoOrphan, conflict: trace.NeverExpires, object: o, against: o.entered,
+				text: i18n.Sprintf("%s still keeps the lock, several leases after its last call", o.label),
+			})
+		}
+	}
+}

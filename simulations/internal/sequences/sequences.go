@@ -1,0 +1,137 @@
+// Package sequences tries every short sequence of calls on a lock, the shortest first. The calls do not overlap; package
+// explorer tries the interleavings.
+//
+// Start with Explore in this file. steps.go has the steps, and prune.go says which of them can follow a sequence.
+// conventions.go learns what the lock offers in its plainest use, and rules.go demands the same in every other use.
+// run.go executes one sequence, with the calls of object.go and the connections of process.go. record.go makes its
+// trace, and rounds.go looks for state that one sequence leaves to the next.
+package sequences
+
+import (
+	"slices"
+	"testing"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/verdict"
+)
+
+// Bounds limit the sequences.
+type Bounds struct {
+	Length      int               // steps of the longest sequence
+	Faults      int               // in one sequence
+	OneObject   bool              // each process has one lock object, and so one name
+	Check       []judge.Invariant // nil: all promises. Sound is always checked
+	MaxCommands int               // limits the work, whatever the speed of the computer; 0: no limit
+}
+
+// DefaultBounds returns bounds whose limit few locks reach.
+func DefaultBounds() Bounds { return Bounds{Length: 4, Faults: 1, MaxCommands: 80_000} }
+
+// Result is a report whose Schedules counts the sequences.
+type Result struct {
+	verdict.Report
+	Length int // the sequences of up to so many steps have been tried
+}
+
+// Explore reports the worst violation within the bounds, and of equal ones the shortest. Its Schedule is for Replay. The
+// verdict is NotOffered if the lock does not even work in its plainest use.
+//
+// progress may be nil. It is called before each sequence, with the string of that sequence as Schedule, because a
+// goroutine of the lock may end the process. If it returns false, the search stops.
+func Explore(t *testing.T, subject locks.Subject, bounds Bounds, progress func(soFar Result) bool) Result {
+	t.Helper()
+	s := &search{t: t, subject: subject, bounds: bounds, progress: progress, worst: outcome{severity: harmless}}
+	s.result.Verdict = verdict.Holds
+	if failed := s.learn(); failed != nil {
+		return Result{Report: *failed}
+	}
+	s.tryAll()
+	return s.soFar()
+}
+
+// Replay runs the sequence that a Schedule describes. It returns an error if the lock cannot take these steps.
+func Replay(t *testing.T, subject locks.Subject, bounds Bounds, schedule string) (verdict.Report, error) {
+	t.Helper()
+	steps, err := parse(schedule)
+	if err != nil {
+		return verdict.Report{}, err
+	}
+	if err := steps.requireMethods(subject); err != nil {
+		return verdict.Report{}, err
+	}
+	s := &search{t: t, subject: subject, bounds: bounds}
+	if failed := s.learn(); failed != nil {
+		return *failed, nil
+	}
+	return s.execute(steps).report(), nil
+}
+
+// search is the state of Explore.
+type search struct {
+	t           *testing.T
+	subject     locks.Subject
+	bounds      Bounds
+	progress    func(Result) bool
+	conventions conventions
+
+	result Result  // without the violation
+	worst  outcome // of all runs
+	over   bool
+}
+
+// tryAll extends each sequence by each step that can follow it.
+func (s *search) tryAll() {
+	var short []sequence
+	candidates := extend(nil, s.newRun(nil).nextSteps())
+	for length := 1; length <= s.bounds.Length; length++ {
+		var longer []sequence
+		for _, steps := range candidates {
+			found := s.try(steps)
+			if s.over {
+				return
+			}
+			longer = append(longer, extend(steps, found.next)...)
+			if length <= roundLength && found.next != nil {
+				short = append(short, steps)
+			}
+		}
+		s.result.Length, candidates = length, longer
+	}
+	s.tryRounds(short)
+}
+
+func extend(steps sequence, next []*step) (longer []sequence) {
+	for _, step := range next {
+		longer = append(longer, append(slices.Clip(steps), step))
+	}
+	return longer
+}
+
+// try runs a sequence unless the search is over, and keeps its outcome if that is the worst.
+func (s *search) try(steps sequence) outcome {
+	soFar := s.result
+	soFar.Schedule = steps.String()
+	exhausted := s.bounds.MaxCommands > 0 && s.result.Commands >= s.bounds.MaxCommands
+	if s.over || exhausted || s.progress != nil && !s.progress(soFar) {
+		s.result.Verdict, s.over = verdict.Stopped, true
+		return outcome{severity: harmless}
+	}
+	found := s.execute(steps)
+	s.result.Schedules++
+	if found.severity < s.worst.severity {
+		s.worst = found
+	}
+	s.over = found.severity == twoHolders || found.final
+	return found
+}
+
+// soFar returns the worst outcome with the numbers of the search.
+func (s *search) soFar() Result {
+	result := s.result
+	if s.worst.severity != harmless {
+		result.Report = s.worst.report()
+	}
+	result.Schedules, result.Runs, result.Commands = s.result.Schedules, s.result.Schedules, s.result.Commands
+	return result
+}
