@@ -30,9 +30,23 @@ func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text str
 		text += rulesNotKept(c.Rules)
 	}
 	if !show.steps {
-		text += paragraph(i18n.Text("SHOW=all shows the result of each race and rule."))
+		text += paragraph(moreResults(c))
 	}
 	return text
+}
+
+// moreResults refers to the tables. The verdict holds must not suggest that the lock holds in every race.
+func moreResults(c userlock.Conclusion) string {
+	unpromised := map[string]bool{}
+	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
+		if !c.Counts(f) {
+			unpromised[f.Race] = true
+		}
+	}
+	if c.Verdict != verdict.Holds || len(unpromised) == 0 {
+		return i18n.Text("SHOW=all shows the result of each race and rule.")
+	}
+	return i18n.Sprintf("In %d of the races, the lock makes no promise and does not hold. SHOW=all shows the result of each race and rule.", len(unpromised))
 }
 
 // sequencesText says which promises hold in the sequences of calls.

@@ -25,21 +25,25 @@ var nextSteps = map[cause.Cause]string{
 	cause.Irreproducible: i18n.Mark("Make the runs repeatable: apart from its tokens, the commands of the lock must not depend on chance, " +
 		"on the order of a map, or on earlier runs."),
 	cause.Killed: i18n.Mark("Free some memory, or judge the lock with smaller bounds, such as FAULTS=0."),
-	cause.RaceUntested: i18n.Mark("SHOW=all shows which races are not judged. To get a verdict without them, " +
+	cause.RaceUntested: i18n.Mark("With SHOW=all, make judge shows which races are not judged. To get a verdict without them, " +
 		"name the promises of the other races in PROMISES."),
 	cause.ServerFailed:     i18n.Mark("Check that the server answers and allows the commands of the lock, and judge the lock again when the machine is less busy."),
-	cause.SkippedSteps:     i18n.Mark("Find out why the process ends: SHOW=all RULES=all lists the steps that have no result."),
+	cause.SkippedSteps:     i18n.Mark("Find out why the process ends: with SHOW=all RULES=all, make judge lists the steps that have no result."),
 	cause.TooManySchedules: i18n.Mark("Run make judge with other bounds: ACTORS, EXPIRIES and FAULTS."),
 	cause.OtherPromise:     i18n.Mark("Judge the lock without PROMISES, to see the run that breaks the other promise."),
 }
 
 // nextStep returns the advice for a lock that is not judged. It is nil if the reason ends with the adapter to write.
 func (c Conclusion) nextStep() []string {
-	if step, found := nextSteps[c.obstacle]; found {
+	_, isProgram := commands.CutProgram(c.Argument)
+	step, found := nextSteps[c.obstacle]
+	switch {
+	case isProgram && c.obstacle == cause.UnclearKey: // it has no Subject
+		return []string{i18n.Text("To be judged, the lock needs a key that expires with the lease and exists only while the lock is held. " +
+			"If it has a mode with such a key, use that in the adapter.")}
+	case found:
 		return []string{i18n.Lookup(step)}
-	}
-	_, hasAdapter := commands.CutProgram(c.Argument)
-	if !hasAdapter && (c.obstacle == cause.NeedsAdapter || slices.Contains(needOwnProcess, c.obstacle)) { // see withNextStep
+	case !isProgram && (c.obstacle == cause.NeedsAdapter || slices.Contains(needOwnProcess, c.obstacle)): // see withNextStep
 		return nil
 	}
 	return []string{i18n.Text("Remove the cause, and judge the lock again; simulations/docs/judge-your-lock.md describes what the judge needs.")}

@@ -41,7 +41,7 @@ func TestNotJudgedEndsWithNextStep(t *testing.T) {
 				c := judged.Conclude(lock)
 				require.Equal(t, verdict.NotJudged, c.Verdict, why)
 				require.NotEqual(t, c.Reason != reason, len(c.Guidance) == 1, "%s: one next step, in the reason or after it", why)
-				if step, found := nextSteps[why]; found {
+				if step, found := nextSteps[why]; found && lock.Program == "" {
 					require.Equal(t, []string{step}, c.Guidance, why)
 				}
 			}

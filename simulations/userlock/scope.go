@@ -104,6 +104,8 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Text("Other interleavings."))
 	case slices.Contains(c.Methods, "Lock") && !slices.Contains(c.Explorations[0].Checked, judge.BoundedWait) && !c.selected:
 		sentences = append(sentences, i18n.Text("Other interleavings of a process that waits."))
+	case c.Verdict == verdict.Holds:
+		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and longer sequences of calls."))
 	}
 	reasons, names := c.racesNotPlayed()
 	for _, reason := range reasons {
