@@ -40,7 +40,7 @@ type Arg string
 
 const (
 	inTarget Arg = "%"             // the argument is part of the target: make stage3
-	run      Arg = "RACE SCHEDULE" // one of two variables: a schedule begins with a capital letter, a race does not
+	run      Arg = "RACE SCHEDULE" // one of two variables: see IsSchedule
 
 	// theirs is a lock of the user: the folder of a Go package, or a value of Program or Java.
 	theirs Arg = "LOCK PROGRAM JAVA_LOCK JAVA_CP"
@@ -137,7 +137,7 @@ func Stage(lock string) string {
 }
 
 // IsSchedule reports whether the argument that names a run is a schedule, and not a race. A schedule begins with a
-// process, or with its kind and a colon: "calls:a.try,a.unlock".
+// process, or with its kind and a colon: "Seq:a.try,a.unlock".
 func IsSchedule(run string) bool {
 	return strings.IndexAny(run, "ABCD") == 0 || strings.Contains(run, ":")
 }

@@ -105,6 +105,7 @@ func parseLock(args arguments) (lock userlock.Lock, err error) {
 	} else {
 		lock.Folder = folder
 	}
+	lock.Length = userlock.DefaultLength()
 	byDefault := userlock.DefaultBounds()
 	lock.Bounds, err = parseBounds(args.actors, args.expiries, cmp.Or(args.faults, strconv.Itoa(byDefault.Faults)))
 	if err != nil {

@@ -79,6 +79,8 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 		switch {
 		case f.Bounds != nil:
 			notice(i18n.Sprintf("every interleaving: %s", countSchedules(f.Schedules)))
+		case f.Sequences && !f.OnServer:
+			notice(i18n.Sprintf("sequences of calls: %d", f.Schedules))
 		case f.OnServer && lock.Program != "":
 			notice(i18n.Sprintf("%s in real time", f.Race))
 		case f.OnServer:

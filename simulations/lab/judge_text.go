@@ -185,6 +185,9 @@ func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Fin
 			promises = commands.List(f.Checked)
 		}
 	}
+	if f.Sequences { // the sequence may break another promise first
+		promises = commands.List(lock.Bounds.Check)
+	}
 	actors := ""
 	if f.Bounds != nil {
 		actors = actorsArgument(*f.Bounds, f.Replay())

@@ -135,6 +135,9 @@ func (r lockReport) run(f userlock.Finding) report.Run {
 	}
 	run.Verdict, run.Reason, run.Schedules = f.Verdict, f.Reason, f.Schedules
 	run.What, run.About = report.OneInterleaving, f.Invariant
+	if f.Sequences {
+		run.What = i18n.Mark("one sequence of calls")
+	}
 	if race, err := races.Find(f.Race); err == nil {
 		run.What, run.About = race.What, race.About
 	}

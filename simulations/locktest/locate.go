@@ -15,7 +15,8 @@ import (
 // locate finds the source code of a constructor and of the lab. test is the name of the test that runs, which judges the
 // lock if its package cannot be built separately.
 func locate(newLock any, test string) (lock userlock.Lock, root string, err error) {
-	lock = userlock.Lock{Bounds: userlock.DefaultBounds(), Offline: true} // REDIS_URL may be there for other tests
+	lock = userlock.Lock{Bounds: userlock.DefaultBounds(), Length: userlock.DefaultLength()}
+	lock.Offline = true // REDIS_URL may be there for other tests
 	lock.Dir, err = os.Getwd()
 	if err != nil {
 		return lock, "", err

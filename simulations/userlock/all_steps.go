@@ -6,10 +6,11 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/verdict"
 )
 
-// allSteps returns the steps for a lock without a checklist: all races, explorations and rules.
+// allSteps returns the steps for a lock without a checklist: all races, explorations, sequences and rules.
 func (s *session) allSteps() (steps []step) {
 	if s.subject.Nodes > 1 {
 		return []step{{Finding{Step: "the lock"}, func(f Finding) Finding {
@@ -31,6 +32,9 @@ func (s *session) allSteps() (steps []step) {
 	if s.RealTime == "" {
 		steps = append(steps, step{explorationOf(s.Bounds), s.exploreAllBreaks})
 	}
+	if s.Length > 0 {
+		steps = append(steps, s.kind.sequenceSteps()...)
+	}
 	steps = append(append(steps, s.kind.realTimeSteps()...), s.ruleSteps()...)
 	if s.Remaining > 0 {
 		steps = steps[len(steps)-s.Remaining:]
@@ -47,6 +51,9 @@ func (s *session) replayStep() step {
 	}
 	if rule, found := s.ruleReplayStep(); found {
 		return rule
+	}
+	if sequences.Is(s.Schedule) {
+		return s.sequenceReplayStep()
 	}
 	if s.Race != "" {
 		for _, step := range s.kind.realTimeSteps() {

@@ -20,6 +20,8 @@ type exit struct {
 	at      string // the line of the lock
 	detail  string // the fatal line of the Go runtime, the function that exits, or the state of a blocked goroutine
 	reason  string // why the lock cannot be judged; "": it is a crash
+
+	sequence string // of calls, in which the process has ended; "": none
 }
 
 // crash says how the lock has ended the process, and where; "" if it has not.

@@ -45,8 +45,8 @@ var policy = map[verdict.Verdict][]struct {
 		// With PROMISES, nothing else counts.
 		{none, func(k check) bool { return k.lock.selected }},
 
-		// A fixed sequence relies only on what the lock shows in plain use.
-		{violation, func(k check) bool { return k.race.Sequence }},
+		// A sequence of calls relies only on what the lock shows in plain use.
+		{violation, func(k check) bool { return k.Sequences || k.race.Sequence }},
 
 		// An exploration reports only what it checks, and what no lock may do.
 		{violation, func(k check) bool { return k.Race == "" }},
@@ -69,7 +69,7 @@ var policy = map[verdict.Verdict][]struct {
 		// Conventions and failovers could not have found a violation.
 		{none, func(k check) bool { return k.Convention || k.race.OwnServers }},
 
-		// Explorations and general rules could, and so could races about a promise, or about everyday use.
+		// Explorations, sequences and general rules could, and so could races about a promise, or about everyday use.
 		{missing, func(k check) bool { return k.Race == "" }},
 		{missing, func(k check) bool { return k.promises(k.race.About) }},
 		{missing, func(k check) bool { return k.race.Further() && !k.lock.selected }},

@@ -85,6 +85,10 @@ func (j *Judged) add(next Judged) {
 // to continue with the next step: after a simulated race, it does not.
 func (j *Judged) processEnded(e exit) (canContinue bool) {
 	last := j.Last()
+	if e.sequence != "" && e.reason == "" {
+		j.Findings[len(j.Findings)-1] = last.endedBy(e)
+		return true
+	}
 	if last.RuleName == "" {
 		if j.Crash == "" && (j.Reason == "" || e.reason == "") {
 			j.Cause, j.ended = e.cause, e

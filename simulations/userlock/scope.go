@@ -44,6 +44,9 @@ func (c Conclusion) tested() (sentences []string) {
 	if last := c.lastExploration(); last.Verdict == verdict.Holds {
 		sentences = append(sentences, i18n.Sprintf("%s.", last.Bounds.Heading()))
 	}
+	if tried, _ := c.sequenceScope(); tried != "" {
+		sentences = append(sentences, tried)
+	}
 	if f, kept := c.longWork(); kept {
 		sentences = append(sentences, i18n.Sprintf("The watchdog, during work of up to %d leases.", races.LongWork(f.OnServer)))
 	}
@@ -106,6 +109,9 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Text("Other interleavings of a process that waits."))
 	case c.Verdict == verdict.Holds:
 		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and longer sequences of calls."))
+	}
+	if _, untried := c.sequenceScope(); untried != "" {
+		sentences = append(sentences, untried)
 	}
 	reasons, names := c.racesNotPlayed()
 	for _, reason := range reasons {

@@ -136,6 +136,9 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 		o.Printed, o.exit = p.explainExit(report.Ending, output)
 	}
 	o.exit.culprit = p.culprit()
+	if o.Last().Sequences {
+		o.exit.sequence = parent.LastMark(p.reportFile())
+	}
 	o.Printed = ofLastRun(o.Printed)
 	p.addNextSteps(&o)
 	p.lacks = cmp.Or(report.Lacks, p.lacks)

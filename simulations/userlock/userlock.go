@@ -5,8 +5,8 @@
 // returns, through package parent. conclusion.go draws the conclusion, by the table in policy.go.
 //
 // In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
-// explorations and rules. go_lock.go and program.go have what differs between a lock in Go and a program. handler.go judges
-// an exercise of the ticket shop instead. docs/architecture.md lists what is tried more than once.
+// explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.
+// handler.go judges an exercise of the ticket shop instead. docs/architecture.md lists what is tried more than once.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package userlock
@@ -31,8 +31,9 @@ type Lock struct {
 	Dir      string // absolute: the folder in which the user types commands; "": the root of the repository
 	Bounds   explorer.Bounds
 	For      time.Duration // time limit of the exploration; 0: none. With Bounds.MaxCommands, the verdict does not depend on the machine
+	Length   int           // of the longest sequence of calls, such as DefaultLength; 0: try none
 	Race     string        // judge only this race
-	Schedule string        // replay only this schedule
+	Schedule string        // replay only this schedule, or this sequence of calls
 	Offline  bool          // do not use the server of REDIS_URL
 
 	Constructor string // the function that returns a lock; "": New, or Subject; "Buy": a handler of the ticket shop

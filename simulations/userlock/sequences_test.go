@@ -1,0 +1,87 @@
+package userlock
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/commands"
+	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/verdict"
+)
+
+// concludeBySequences judges a lock of flawedSubject by its sequences alone.
+func concludeBySequences(t *testing.T, lock string, length int, promises ...judge.Invariant) Conclusion {
+	s := sessionFor(t, lock, promises...)
+	s.Length, s.Bounds.Faults = length, 1
+	s.examine()
+	s.judge(s.kind.sequenceSteps(), false)
+	return s.results.Conclude(s.Lock)
+}
+
+func TestViolationOfASequence(t *testing.T) {
+	for lock, want := range map[string]struct {
+		length      int
+		consequence Consequence
+	}{
+		"hangs in a second use":          {3, Failure},
+		"watchdog; renews only once":     {3, TwoHolders},
+		"waits; succeeds at the limit":   {2, TwoHolders},
+		"token of the process":           {4, TwoHolders},
+		"token of the process; watchdog": {4, TwoHolders},
+	} {
+		t.Run(lock, func(t *testing.T) {
+			c := concludeBySequences(t, lock, want.length)
+			require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
+			worst := c.Violations[0]
+			require.Equal(t, want.consequence, worst.Consequence(), worst.Run)
+			require.NotEmpty(t, worst.Run.Trace)
+
+			require.True(t, commands.IsSchedule(worst.Replay()), worst.Replay())
+			again := sessionFor(t, lock)
+			again.Schedule = worst.Replay()
+			require.Equal(t, worst.Sentence(), concludeWithoutRules(again).Last().Sentence())
+		})
+	}
+}
+
+func TestPromisesLimitTheSequences(t *testing.T) {
+	c := concludeBySequences(t, "watchdog; renews only once", 3, judge.BoundedWait)
+	require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Broken)
+	require.Equal(t, 3, c.Sequences[0].Length)
+	tested, _ := c.sequenceScope()
+	require.Contains(t, c.Tested, tested)
+}
+
+func TestInvalidSequenceIsRefused(t *testing.T) {
+	s := sessionFor(t, "")
+	s.Schedule = "Seq:a.dance"
+	require.Equal(t, verdict.NotOffered, concludeWithoutRules(s).Last().Verdict)
+}
+
+// Only a sequence calls Unlock before TryLock, among the steps before the rules.
+func TestLockThatEndsTheProcessInASequence(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	source := strings.Replace(lockWithToken("\"crypto/rand\"\n\t\"log\"", "rand.Text()"),
+		"	return l.client.Eval(", "	if l.token == \"\" {\n		log.Fatal()\n	}\n	return l.client.Eval(", 1)
+	lock := Lock{Folder: writeFolder(t, map[string]string{"lock.go": source}), Length: 2, Bounds: explorer.Bounds{Expiries: noExpiry}}
+	together, err := BuildTogether(t.Context(), root, []Lock{lock})
+	require.NoError(t, err)
+	defer together.Remove()
+	lock.Together = together
+
+	c := conclude(t, lock)
+	require.Equal(t, only(judge.Sound), c.Broken)
+	found := c.Violations[0]
+	require.True(t, found.Sequences, found.Story)
+	require.Contains(t, found.Story, "lock.go:31")
+	require.Contains(t, found.Story, "a.Unlock")
+	require.NotEmpty(t, c.Rules, "the judge continues after that")
+
+	lock.Schedule = found.Replay()
+	require.Equal(t, found.Story, conclude(t, lock).Last().Story)
+}
