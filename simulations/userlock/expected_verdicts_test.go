@@ -20,6 +20,7 @@ var expectedVerdicts = []struct {
 	folder           string
 	promises         []judge.Invariant // to check; Broken means all of them. nil: those that the lock makes
 	expiries, faults int               // as in explorer.Bounds
+	length           int               // of the sequences
 	verdict          verdict.Verdict
 	broken           judge.Invariant    // for Broken without promises
 	consequence      Consequence        // for Broken; "": any
@@ -67,7 +68,7 @@ var expectedVerdicts = []struct {
 	{folder: "second_unlock", verdict: verdict.Broken, broken: judge.Sound, shows: "close of closed channel"},
 	{folder: "fails_open", verdict: verdict.Broken, broken: judge.Exclusion, shows: "TryLock without a connection"},
 	{folder: "fails_open", promises: only(judge.OwnerOnly), verdict: verdict.Holds},
-	{folder: "without_key", verdict: verdict.NotJudged, reason: "no key in Redis"},
+	{folder: "without_key", length: 2, verdict: verdict.NotJudged, reason: "no key in Redis"},
 	{folder: "abandoned_attempt", promises: safety, faults: 1, verdict: verdict.Holds},
 }
 
@@ -92,7 +93,7 @@ func TestExpectedVerdicts(t *testing.T) {
 				t.Skip("slow")
 			}
 			lock := Lock{
-				Folder: lockFolder(test.folder), Together: together,
+				Folder: lockFolder(test.folder), Together: together, Length: test.length,
 				Bounds: explorer.Bounds{Expiries: test.expiries, Faults: test.faults, Check: test.promises},
 			}
 			judged, err := lock.Run(t.Context(), root, nil)

@@ -7,6 +7,7 @@ import (
 	"redislocklab/simulations/internal/parent"
 	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
 )
 
@@ -27,6 +28,9 @@ func (s *session) sequencesStep(bounds sequences.Bounds) step {
 		const reportInterval = time.Second / 4 // a report is too slow for every sequence
 		start, reported := time.Now(), time.Now()
 		s.mark("")
+		if said := preflight.Check(s.t, s.subject).Said; said != nil { // as in every other simulated step
+			return f.with(*said)
+		}
 		result := sequences.Explore(s.t, s.subject, bounds, func(soFar sequences.Result) bool {
 			s.mark(soFar.Schedule)
 			if time.Since(reported) > reportInterval {

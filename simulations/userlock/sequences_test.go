@@ -8,6 +8,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -57,7 +58,7 @@ func TestPromisesLimitTheSequences(t *testing.T) {
 
 func TestInvalidSequenceIsRefused(t *testing.T) {
 	s := sessionFor(t, "")
-	s.Schedule = "Seq:a.dance"
+	s.Schedule = "Seq:a1.dance"
 	require.Equal(t, verdict.NotOffered, concludeWithoutRules(s).Last().Verdict)
 }
 
@@ -79,7 +80,7 @@ func TestLockThatEndsTheProcessInASequence(t *testing.T) {
 	found := c.Violations[0]
 	require.True(t, found.Sequences, found.Story)
 	require.Contains(t, found.Story, "lock.go:31")
-	require.Contains(t, found.Story, "a.Unlock")
+	require.Contains(t, found.Story, sequences.Calls(found.Replay()))
 	require.NotEmpty(t, c.Rules, "the judge continues after that")
 
 	lock.Schedule = found.Replay()
