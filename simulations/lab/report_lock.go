@@ -98,10 +98,10 @@ func (r lockReport) raceTable(t *testing.T) report.Table {
 		table.Locks = append(table.Locks, r.Folder+realServer)
 	}
 	stages := []locks.Subject{simulations.Stages()[2], simulations.Stages()[4]}
-	runners, traits := make([]*simulations.Runner, len(stages)), []races.Traits{{}, {Renews: []string{"TryLock", "Lock"}, Notifies: true}}
+	runners, traits := make([]*races.Simulation, len(stages)), []races.Traits{{}, {Renews: []string{"TryLock", "Lock"}, Notifies: true}}
 	for i, stage := range stages {
 		table.Locks = append(table.Locks, stage.Name)
-		runners[i] = simulations.NewRunner(stage)
+		runners[i] = races.NewSimulation(stage, traits[i])
 	}
 	for _, f := range r.Races {
 		row := []report.Run{r.run(f)}
@@ -114,7 +114,7 @@ func (r lockReport) raceTable(t *testing.T) report.Table {
 		}
 		race, _ := races.Find(f.Race)
 		for i, stage := range stages {
-			row = append(row, report.OfRace(race.Scenario, stage, runners[i].Play(t, race.For(traits[i]))))
+			row = append(row, report.OfRace(race.Scenario, stage, runners[i].Play(t, race)))
 		}
 		table.Rows = append(table.Rows, row)
 	}

@@ -46,7 +46,7 @@ var policy = map[verdict.Verdict][]struct {
 		{none, func(k check) bool { return k.lock.selected }},
 
 		// A sequence of calls relies only on what the lock shows in plain use.
-		{violation, func(k check) bool { return k.Sequences || k.race.Sequence }},
+		{violation, func(k check) bool { return k.Sequences || k.race.Sequence || k.race.OneProcess }},
 
 		// An exploration reports only what it checks, and what no lock may do.
 		{violation, func(k check) bool { return k.Race == "" }},

@@ -6,11 +6,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
 )
 
 // concludeBySequences judges a lock of flawedSubject by its sequences alone.
@@ -85,4 +87,25 @@ func TestLockThatEndsTheProcessInASequence(t *testing.T) {
 
 	lock.Schedule = found.Replay()
 	require.Equal(t, found.Story, conclude(t, lock).Last().Story)
+}
+
+// No race of the lab has goroutines of one process any more, but a scenario of a user may.
+func TestScenarioInOneProcessSharesThePackage(t *testing.T) {
+	scenario := world.Scenario{About: judge.OwnerOnly, Story: func(w *world.World) {
+		w.A.TryLock(world.TTL)
+		w.LetLeaseEnd()
+		w.B.TryLock(world.TTL)
+		w.A.Unlock()
+	}}
+	for oneProcess, want := range map[bool]verdict.Verdict{false: verdict.Holds, true: verdict.Broken} {
+		scenario.OneProcess = oneProcess
+		simulations.Play(t, scenario, flawedSubject("token of the process")).Require(t, want, judge.OwnerOnly)
+	}
+}
+
+// Stage 5 is about renewal, which this lock does not need.
+func TestNoStageIsAboutASequenceOfALockWithoutAWatchdog(t *testing.T) {
+	violation := Finding{Sequences: true, Verdict: verdict.Broken, Invariant: judge.Exclusion}
+	require.Empty(t, Conclusion{}.Solution(violation))
+	require.Equal(t, "5", Conclusion{Judged: Judged{Renews: []string{"TryLock"}}}.Solution(violation))
 }

@@ -6,8 +6,8 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// A and B are goroutines of one process, each with its own lock object. If the owner token belongs to the process, or is in a
-// package variable, the late Unlock of A releases the lock of B.
+// If the owner token belongs to the process, or is in a package variable, the late Unlock of one lock object releases the
+// lock of another one.
 var oneProcess = Race{
 	Scenario: world.Scenario{
 		Name:       "one-process",
@@ -16,16 +16,5 @@ var oneProcess = Race{
 		OneProcess: true,
 	},
 	Solution: "2",
-	story: func(r run) {
-		a, b := r.A, r.B
-		r.acquire(a)
-		b.TryLock(ttl)
-		r.finish(b)
-		a.Stop()
-		r.LetLeaseEnd()
-		b.TryLock(ttl) // the process may refuse this by itself, because A has not unlocked
-		r.finish(b)
-		a.Resume()
-		r.unlock(a)
-	},
+	calls:    "Seq:a1.try,cut,a2.try,a1.unlock",
 }
