@@ -115,7 +115,7 @@ func (r *run) learnTerms(m method) {
 		return
 	}
 	success := r.call(a, m)
-	if !success.ok {
+	if !success.ok || len(r.server.Keys()) == 0 { // what is not in a key, such as a subscription, has no lease
 		return
 	}
 	found := terms{lease: r.subject.LeaseOf(m.ttl()), tells: success.context != nil && success.context.Err() == nil}

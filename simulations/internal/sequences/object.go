@@ -6,6 +6,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
@@ -49,6 +51,9 @@ type object struct {
 	context context.Context // or until this ends; nil: the lock has no Context
 	entered int             // the event of its last success, counted from 1
 
+	undisturbed bool // its Context has no reason to end: there was no fault, and no call since its only success
+	toldFalsely int  // the event at which it has ended all the same; 0: none
+
 	removedBy *object // whose call has deleted its key; nil: none has
 	removedAt int     // that event
 }
@@ -71,6 +76,9 @@ type result struct {
 // gap is the time after each call, so that timers and tokens from the clock differ.
 const gap = time.Millisecond
 
+// unround is added to a time limit. If that ended together with a pause of the lock, the Go scheduler would decide.
+const unround = 37 * time.Millisecond
+
 // patience is how many leases a call may take.
 const patience = 10
 
@@ -83,7 +91,7 @@ func (r *run) create(o *object) locks.Locker {
 	r.locked(func() {
 		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s = New(%q)", o.label, o.name.text)})
 	})
-	o.locker, o.calls = o.process.subject.New(o.process.client, o.name.text), make(chan func(), 1)
+	o.locker, o.calls = o.process.subject.Holder([]redis.UniversalClient{o.process.client}, o.name.text), make(chan func(), 1)
 	go func() {
 		defer bubble.Catch()
 		for call := range o.calls {
@@ -109,7 +117,7 @@ func (r *run) begin(o *object, m method, timeLimit time.Duration) <-chan result 
 		if m != unlock {
 			o.name.callers[o.process], arguments = o, trace.Seconds(m.ttl())
 		}
-		o.used, o.inCall = true, true
+		o.used, o.inCall, o.undisturbed = true, true, false
 		r.observe(nil)
 		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s.%s(%s)", o.label, m, arguments)})
 	})
@@ -123,7 +131,7 @@ func invoke(locker locks.Locker, m method, timeLimit time.Duration) result {
 	case unlock:
 		got.err = locker.Unlock(ctx)
 	case lock:
-		limited, cancel := context.WithTimeout(ctx, timeLimit)
+		limited, cancel := context.WithTimeout(ctx, timeLimit+unround)
 		defer cancel()
 		got.err = locker.(locks.Waiter).Lock(limited, m.ttl())
 	default:

@@ -45,6 +45,9 @@ func (r *run) inject(p *process, f fault, d time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	p.fault, p.faultEnds, p.quickSends = f, time.Now().Add(d), 0
+	for _, o := range r.all {
+		o.undisturbed = o.undisturbed && (f == noFault || o.process != p)
+	}
 }
 
 // roundTrip takes commands to the server and back, and records them.
@@ -58,10 +61,18 @@ func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, sen
 	if ctx.Err() != nil {
 		return send(ctx, cmds) // the client refuses to send it
 	}
+	r.wire.Lock()
+	defer r.wire.Unlock()
 	if r.depart(p, cmds, callers) == loseRequests {
 		return clienthook.Fail(cmds, sim.ErrNoReply)
 	}
-	err := r.server.Carry(cmds, func() error { return send(context.WithoutCancel(ctx), cmds) })
+	err := r.server.Carry(cmds, func() error {
+		if sim.WaitsForData(cmds[0].Name()) {
+			r.wire.Unlock()
+			defer r.wire.Lock()
+		}
+		return send(context.WithoutCancel(ctx), cmds) // a context does not end a command in flight
+	})
 	if redis.HasErrorPrefix(err, "NOSCRIPT") { // the client sends the text of the script next
 		return err
 	}

@@ -38,15 +38,24 @@ type state struct {
 
 // observe compares the keys with the last observation. by has sent a command since; nil: no process has.
 func (r *run) observe(by *process) {
-	for _, o := range r.all {
-		if o.context != nil && !o.until.IsZero() && !o.relies() {
-			o.until = time.Time{}
-			r.record(o.name, trace.Event{Kind: trace.Told, Actor: o.process.name})
-		}
-	}
+	r.observeContexts()
 	for _, n := range r.names {
 		if len(n.callers) > 0 {
 			r.observeKey(n, by)
+		}
+	}
+}
+
+// observeContexts records each holder whose Context has ended.
+func (r *run) observeContexts() {
+	for _, o := range r.all {
+		if o.context == nil || o.until.IsZero() || o.relies() {
+			continue
+		}
+		o.until = time.Time{}
+		told := r.record(o.name, trace.Event{Kind: trace.Told, Actor: o.process.name})
+		if o.undisturbed && o.name.owner == o && time.Until(o.name.ends) > o.lease/2 {
+			o.toldFalsely = told
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package sequences
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,16 +18,17 @@ import (
 //     most until its Context ends. Without a Context, that is for its lease or, with a watchdog, until it is cut off.
 //  2. The lock becomes free if each success has had its Unlock, even one that failed (checkOrphans).
 //  3. The last Unlock of a holder frees the lock at once (checkReleased).
-//  4. A free lock is granted (checkRefusal), with a Context that has not ended and a new fencing token (checkSuccess).
-//  5. Every call returns (neverReturns), and none panics.
+//  4. A free lock is granted (checkRefusal), with a higher fencing token (checkFence).
+//  5. A Context does not end early without a reason (checkHolders).
+//  6. Every call returns (neverReturns), and none panics.
 
 // forever is longer than any run.
 const forever = 100_000 * time.Hour
 
 // acquire takes a step that calls TryLock or Lock.
 func (r *run) acquire(o *object, s *step) {
-	free := s.fault == noFault && r.shouldGrant(o)
-	r.longestLease = max(r.longestLease, r.conventions.terms[s.method].lease)
+	free, offered := s.fault == noFault && r.shouldGrant(o), r.conventions.terms[s.method]
+	r.longestLease = max(r.longestLease, offered.lease)
 	var got result
 	if s == lockLate {
 		got = r.waitForRival(o)
@@ -38,7 +40,9 @@ func (r *run) acquire(o *object, s *step) {
 	}
 	o.unsure = !got.ok && (o.unsure || s.fault != noFault)
 	if got.ok {
-		r.enter(o, r.conventions.terms[s.method], got)
+		r.enter(o, offered, got)
+	} else if got.err != nil && s.fault != noFault && offered.lease < o.lease {
+		o.until = time.Time{} // the holder has asked for a shorter lease, and may have got it
 	}
 }
 
@@ -86,7 +90,7 @@ func (r *run) enter(o *object, offered terms, got result) {
 		}
 		o.unpaired, o.unreleased, o.depth = o.unpaired+1, o.unreleased+1, o.depth+1
 		o.renews, o.context, o.removedBy = offered.renews && (o.renews || !again), got.context, nil
-		o.lease = offered.lease
+		o.lease, o.undisturbed = offered.lease, offered.tells && !again && !o.hadFault
 		if o.name.owner != nil && !o.name.owner.relies() {
 			o.name.owner = o // the key may have been handed over
 		}
@@ -105,11 +109,15 @@ func (r *run) enter(o *object, offered terms, got result) {
 		}
 		o.entered = r.record(o.name, trace.Event{Kind: trace.Entered, Actor: o.process.name})
 	})
+	r.locked(r.observeContexts)
+	if o.relies() && o.context != nil {
+		context.AfterFunc(o.context, func() { r.locked(r.observeContexts) })
+	}
 	if o.relies() {
 		r.checkOverlap(o)
 	}
-	if !again {
-		r.checkSuccess(o, offered, got)
+	if !again && got.fence != nil {
+		r.checkFence(o, *got.fence)
 	}
 }
 
@@ -150,9 +158,16 @@ func (r *run) isFree(n *name) bool {
 	return got.ok
 }
 
-// checkHolders lets a witness try each lock that a caller relies on, unless the key shows that it is held.
+// checkHolders lets a witness try each lock that a caller relies on, unless the key shows that it is held. It also
+// reports a Context that has ended too early.
 func (r *run) checkHolders() {
 	for _, o := range r.all {
+		if o.toldFalsely > 0 {
+			r.violate(violation{
+				severity: delay, promise: judge.Told, conflict: trace.FalseLoss, object: o, event: o.toldFalsely, against: o.entered,
+				text: i18n.Sprintf("the Context of %s has ended, although more than half of its lease is left", o.label),
+			})
+		}
 		if !r.over && o.relies() && (o.name.owner == nil || !r.conventions.keyShows) {
 			r.isFree(o.name)
 		}
@@ -185,25 +200,16 @@ func (r *run) checkOverlap(o *object) {
 	}
 }
 
-// checkSuccess is for an object that has acquired the lock, and did not hold it before.
-func (r *run) checkSuccess(o *object, offered terms, got result) {
+// checkFence is for an object that has acquired the lock, and did not hold it before.
+func (r *run) checkFence(o *object, fence int64) {
 	n := o.name
-	if offered.tells && !o.relies() && !o.hadFault && n.owner == o && time.Until(n.ends) > offered.lease/2 {
-		r.violate(violation{
-			severity: delay, promise: judge.Told, conflict: trace.FalseLoss, object: o,
-			text: i18n.Sprintf("%s has acquired the lock, but its Context has ended already", o.label),
-		})
-	}
-	if got.fence == nil {
-		return
-	}
-	if n.fencedBy != nil && n.fencedBy != o && *got.fence <= n.fence {
+	if n.fencedBy != nil && n.fencedBy != o && fence <= n.fence {
 		r.violate(violation{
 			severity: twoHolders, promise: judge.Fenced, conflict: trace.StaleWrite, object: o, against: n.fencedBy.entered,
-			text: i18n.Sprintf("%s has got the fencing token %d, after %s has got %d", o.label, *got.fence, n.fencedBy.label, n.fence),
+			text: i18n.Sprintf("%s has got the fencing token %d, after %s has got %d", o.label, fence, n.fencedBy.label, n.fence),
 		})
 	}
-	n.fence, n.fencedBy = *got.fence, o
+	n.fence, n.fencedBy = fence, o
 }
 
 // shouldGrant reports whether nothing stands in the way of an acquisition. A process may refuse by itself until each of

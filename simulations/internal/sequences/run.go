@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/bubble"
+	bubblesync "redislocklab/simulations/bubble/sync"
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
@@ -31,6 +32,7 @@ type run struct {
 	witnesses int        // objects of that process
 	over      bool       // no more calls are made
 	closed    atomic.Bool
+	wire      bubblesync.Mutex // lets a command be recorded before those that it causes, by a message for example
 
 	// mu protects what follows, and the objects and names, against the goroutines that send commands. The goroutine of
 	// the run can read without it after settle.

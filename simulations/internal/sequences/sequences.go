@@ -37,8 +37,8 @@ type Result struct {
 // Explore reports the worst violation within the bounds, and of equal ones the shortest. Its Schedule is for Replay. The
 // verdict is NotOffered if the lock does not even work in its plainest use.
 //
-// progress may be nil. It is called before each sequence, with the string of that sequence as Schedule, because a
-// goroutine of the lock may end the process. If it returns false, the search stops.
+// progress may be nil. It is called before each sequence, with the verdict so far and the string of that sequence as
+// Schedule, because the lock may end the process. If it returns false, the search stops.
 func Explore(t *testing.T, subject locks.Subject, bounds Bounds, progress func(soFar Result) bool) Result {
 	t.Helper()
 	s := &search{t: t, subject: subject, bounds: bounds, progress: progress, worst: outcome{severity: harmless}}
@@ -112,6 +112,9 @@ func extend(steps sequence, next []*step) (longer []sequence) {
 func (s *search) try(steps sequence) outcome {
 	soFar := s.result
 	soFar.Schedule = steps.String()
+	if s.worst.severity < unjudged {
+		soFar.Verdict = verdict.Broken
+	}
 	exhausted := s.bounds.MaxCommands > 0 && s.result.Commands >= s.bounds.MaxCommands
 	if s.over || exhausted || s.progress != nil && !s.progress(soFar) {
 		s.result.Verdict, s.over = verdict.Stopped, true

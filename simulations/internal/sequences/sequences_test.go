@@ -1,0 +1,173 @@
+package sequences_test
+
+import (
+	"encoding/json"
+	"flag"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/internal/sequences"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
+)
+
+var whole = flag.Bool("whole", false, "try the correct locks within the default bounds, which takes longer")
+
+func upTo(length int) sequences.Bounds { return sequences.Bounds{Length: length, Faults: 1} }
+
+func conflictOf(r verdict.Report) trace.ConflictKind { return r.Trace[len(r.Trace)-1].Conflict.Kind }
+
+func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
+	for name, want := range map[string]struct {
+		traits   []trait
+		steps    string
+		promise  judge.Invariant
+		conflict trace.ConflictKind
+	}{
+		"held flag":            {[]trait{trustsHeldFlag}, "a1.try,wait,b1.try,a1.try", judge.Exclusion, trace.Overlap},
+		"stale stop signal":    {[]trait{watchdog, staleStopSignal}, "a1.try,cut,a1.unlock,a1.try", judge.Exclusion, trace.Overlap},
+		"stop of package":      {[]trait{watchdog, stopOfPackage}, "a1.try,a3.try,a1.unlock", judge.Exclusion, trace.Overlap},
+		"the same, key hidden": {[]trait{watchdog, stopOfPackage, hiddenKey}, "a1.try,a3.try,a1.unlock", judge.Exclusion, trace.Overlap},
+		"first period":         {[]trait{watchdog, periodOfFirstTTL}, "a1.try-long,a1.unlock,a1.try", judge.Exclusion, trace.Overlap},
+		"inner Unlock":         {[]trait{watchdog, reentrant, innerUnlockStops}, "a1.try,a1.try,a1.unlock", judge.Exclusion, trace.Overlap},
+		"lease after a wait":   {[]trait{leaseFromStartOfWait}, "b1.try,a1.lock-late", judge.Exclusion, trace.Overlap},
+		"old lease":            {[]trait{tells, keepsOldLease}, "a1.try-noreply,a1.try-long", judge.Told, trace.LossNotReported},
+		"token of process":     {[]trait{tokenOfProcess}, "a1.try,wait,a2.try,a1.unlock", judge.OwnerOnly, trace.KeyDeleted},
+		"cached fence":         {[]trait{fences, cachesFence}, "a1.try,a1.unlock,b1.try,a1.lock-late", judge.Fenced, trace.StaleWrite},
+		"failed Unlock":        {[]trait{watchdog, stopsAfterRelease}, "a1.try,a1.unlock-lost", judge.NoOrphan, trace.NeverExpires},
+		"busy after a loss":    {[]trait{staysBusyAfterLoss}, "a1.try,wait,a1.unlock,a1.try", judge.Sound, ""},
+		"panic":                {[]trait{secondUnlockPanics}, "a1.try,a1.unlock,a1.unlock", judge.Sound, ""},
+		"hang":                 {[]trait{secondUnlockHangs}, "a1.try,a1.unlock,a1.unlock", judge.Sound, trace.EndlessCall},
+		"forgotten token":      {[]trait{refusalForgetsToken}, "a1.try,a1.try,a1.unlock", judge.NoOrphan, trace.NotReleased},
+		"Context after a wait": {[]trait{tells, contextFromStartOfWait}, "b1.try,a1.lock-late", judge.Told, trace.FalseLoss},
+		"old Context":          {[]trait{tells, contextOfFirstUse}, "a1.try,a1.unlock,a1.try", judge.Told, trace.FalseLoss},
+	} {
+		t.Run(name, func(t *testing.T) {
+			subject, bounds := subjectWith(want.traits...), upTo(strings.Count(want.steps, ",")+1)
+			found := sequences.Explore(t, subject, bounds, func(soFar sequences.Result) bool { return soFar.Verdict != verdict.Broken })
+			found.Require(t, verdict.Broken, want.promise)
+			require.Equal(t, "Seq:"+want.steps, found.Schedule, found.Report)
+			require.Equal(t, want.conflict, conflictOf(found.Report))
+
+			again, err := sequences.Replay(t, subject, bounds, found.Schedule)
+			require.NoError(t, err)
+			require.Equal(t, found.Violation, again.Violation)
+			require.Equal(t, asJSON(t, found.Trace), asJSON(t, again.Trace))
+		})
+	}
+}
+
+func asJSON(t *testing.T, tr trace.Trace) string {
+	text, err := json.Marshal(tr)
+	require.NoError(t, err)
+	return string(text)
+}
+
+func TestCorrectLocksAreNotAccused(t *testing.T) {
+	bounds := sequences.DefaultBounds()
+	if !*whole {
+		bounds.Length = 3
+	}
+	for name, traits := range map[string][]trait{
+		"reentrant":                   {watchdog, reentrant},
+		"single use":                  {tells, singleUse},
+		"bound to its context":        {watchdog, contextBound, reentrant},
+		"ends with its context":       {endsWithCall},
+		"blocks like a mutex":         {likeMutex},
+		"pauses, insists, and fences": {watchdog, pausesAfterErr, insists, fences},
+		"hidden key":                  {hiddenKey, reentrant},
+	} {
+		t.Run(name, func(t *testing.T) {
+			found := sequences.Explore(t, subjectWith(traits...), bounds, nil)
+			require.Equal(t, verdict.Holds, found.Verdict, "%s\n%s", found.Schedule, found.Report)
+			require.Equal(t, bounds.Length, found.Length)
+		})
+	}
+}
+
+func TestTheWorstViolationIsReported(t *testing.T) {
+	subject := subjectWith(watchdog, stopsAfterRelease, periodOfFirstTTL)
+	sequences.Explore(t, subject, upTo(2), nil).Require(t, verdict.Broken, judge.NoOrphan)
+	sequences.Explore(t, subject, upTo(3), nil).Require(t, verdict.Broken, judge.Exclusion)
+}
+
+func TestOnlyTheCheckedPromisesCount(t *testing.T) {
+	for promise, want := range map[judge.Invariant]verdict.Verdict{
+		judge.Told: verdict.Broken, judge.Exclusion: verdict.Broken, judge.OwnerOnly: verdict.Holds, judge.NoOrphan: verdict.Holds,
+	} {
+		bounds := upTo(2)
+		bounds.Check = []judge.Invariant{promise}
+		sequences.Explore(t, subjectWith(tells, keepsOldLease), bounds, nil).Require(t, want, promise)
+	}
+}
+
+func TestTheScheduleHasTheEarlierSequencesThatABugNeeds(t *testing.T) {
+	subject := subjectWith(watchdog, leaksSlots)
+	found := sequences.Explore(t, subject, upTo(2), nil)
+	found.Require(t, verdict.Broken, judge.Exclusion)
+	require.Regexp(t, `^[A-Za-z0-9:.,-]{1,100}$`, found.Schedule)
+
+	again, err := sequences.Replay(t, subject, upTo(2), found.Schedule)
+	require.NoError(t, err)
+	require.Equal(t, found.Violation, again.Violation)
+
+	rounds := strings.Split(strings.TrimPrefix(found.Schedule, "Seq:"), ",new,")
+	require.Greater(t, len(rounds), 1)
+	for i := range rounds {
+		fewer, err := sequences.Replay(t, subject, upTo(2), "Seq:"+strings.Join(slices.Concat(rounds[:i], rounds[i+1:]), ",new,"))
+		require.NoError(t, err)
+		require.Equal(t, verdict.Holds, fewer.Verdict)
+	}
+}
+
+func TestBoundsLimitTheSteps(t *testing.T) {
+	var tried []string
+	bounds := sequences.Bounds{Length: 3, OneObject: true}
+	found := sequences.Explore(t, subjectWith(watchdog), bounds, func(soFar sequences.Result) bool {
+		tried = append(tried, soFar.Schedule)
+		return true
+	})
+	require.Len(t, tried, found.Schedules)
+	require.Contains(t, tried, "Seq:b1.try,a1.lock,a1.unlock")
+	require.NotRegexp(t, `a2|a3|new|cut|lost|noreply`, strings.Join(tried, " "))
+	require.IsNonDecreasing(t, lengths(tried))
+}
+
+func lengths(schedules []string) (all []int) {
+	for _, schedule := range schedules {
+		all = append(all, strings.Count(schedule, ","))
+	}
+	return all
+}
+
+func TestTheLimitOfCommandsStopsAtTheSameSequence(t *testing.T) {
+	bounds := upTo(4)
+	bounds.MaxCommands = 500
+	found := sequences.Explore(t, subjectWith(watchdog), bounds, nil)
+	require.Equal(t, verdict.Stopped, found.Verdict)
+	require.Equal(t, 1, found.Length)
+	require.Equal(t, found, sequences.Explore(t, subjectWith(watchdog), bounds, nil))
+}
+
+func TestAWaiterThatIsWokenHasTheSameTraceInEveryRun(t *testing.T) {
+	traces := map[string]bool{}
+	for range 20 {
+		report, err := sequences.Replay(t, simulations.Stages()[4], upTo(3), "Seq:b1.try,a1.lock-late,cut")
+		require.NoError(t, err)
+		require.Equal(t, verdict.Holds, report.Verdict)
+		traces[asJSON(t, report.Trace)] = true
+	}
+	require.Len(t, traces, 1)
+}
+
+func TestInvalidSchedulesAreRefused(t *testing.T) {
+	for _, schedule := range []string{"Seq:", "Seq:a1.try,", "Seq:a1.steal"} {
+		_, err := sequences.Replay(t, subjectWith(), upTo(1), schedule)
+		require.Error(t, err, schedule)
+	}
+}
