@@ -7,6 +7,7 @@ import (
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -60,6 +61,10 @@ func (p *program) needsConfirmation(f Finding) bool {
 // confirm reports whether new processes break the promise, too.
 func (p *program) confirm(f Finding, run func() Finding) bool {
 	p.processes.Restart()
+	if f.Sequences {
+		report, err := sequences.Replay(p.t, p.subject, p.sequenceBounds(), f.Replay())
+		return err == nil && report.Verdict == verdict.Broken
+	}
 	if f.Bounds == nil {
 		return run().Verdict == verdict.Broken
 	}

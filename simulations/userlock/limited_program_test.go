@@ -20,8 +20,9 @@ type limitedProgram struct {
 	words      []string
 	key, token string
 	held       bool
-	failures   int // of all runs
-	uses       int // likewise
+	until      time.Time // the end of the lease
+	failures   int       // of all runs
+	uses       int       // likewise
 }
 
 func (p *limitedProgram) has(word string) bool { return slices.Contains(p.words, word) }
@@ -64,7 +65,11 @@ func (p *limitedProgram) execute(ctx context.Context, call string) (result strin
 	case "unlock":
 		return "ok", p.unlock(ctx)
 	}
-	acquired, err := p.wait(ctx, ttl*time.Millisecond, time.Now().Add(limit*time.Millisecond))
+	start := time.Now()
+	acquired, err := p.wait(ctx, ttl*time.Millisecond, start.Add(limit*time.Millisecond))
+	if acquired && (!p.held || time.Now().After(p.until)) {
+		p.until = start.Add(ttl * time.Millisecond)
+	}
 	p.held = p.held || acquired
 	return strconv.FormatBool(acquired), err
 }
@@ -109,6 +114,8 @@ func (p *limitedProgram) try(ctx context.Context, ttl time.Duration) (bool, erro
 		return false, errors.New("the circuit is open")
 	case p.has("remembers the holder") && p.held:
 		return false, nil
+	case p.has("trusts its flag") && p.held, p.has("trusts its timer") && p.held && time.Now().Before(p.until):
+		return true, nil
 	case p.has("checks the drift") && time.Since(p.Time(ctx).Val()).Abs() > time.Minute:
 		return false, errors.New("the clocks differ")
 	case p.has("absolute expiry"):
@@ -144,6 +151,7 @@ func (p *limitedProgram) takeOver(ctx context.Context, ttl time.Duration) (bool,
 }
 
 func (p *limitedProgram) unlock(ctx context.Context) error {
+	p.until = time.Time{}
 	script := ifOwner
 	if p.has("plain delete") || p.has("plain delete after failures") && p.failures >= 3 {
 		script = ""

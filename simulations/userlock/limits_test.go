@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -117,6 +118,32 @@ func TestTimestampThatAffectsTheLockIsNamed(t *testing.T) {
 		require.Regexp(t, `"\d{10,13}" in SET`, c.RealTime, words)
 	}
 }
+
+func TestSequencesOfAProgram(t *testing.T) {
+	if testing.Short() {
+		t.Skip("slow")
+	}
+	t.Setenv("PATH", t.TempDir()) // without a redis-server, the races in real time take no time
+	for words, want := range map[string]verdict.Verdict{
+		"blpop":            verdict.Holds, // it offers "lock", which only real time can run
+		"trusts its flag":  verdict.Broken,
+		"trusts its timer": verdict.NotOffered,
+	} {
+		lock := programWith(t, limitedPrefix+words)
+		lock.Length, lock.Bounds.Faults = 3, 0
+		s := &session{request: request{Lock: lock}, t: t}
+		s.useKind()
+		defer s.kind.(*program).processes.Close()
+		s.examine()
+		step := s.kind.sequenceSteps()[0]
+		found := step.run(step.Finding)
+		require.Equal(t, want, found.Verdict, "%s: %s", words, found.Run)
+		fixed := slices.ContainsFunc(s.kind.realTimeSteps(), isRace("try-after-loss"))
+		require.Equal(t, want == verdict.NotOffered, fixed, words)
+	}
+}
+
+func isRace(name string) func(step) bool { return func(s step) bool { return s.Race == name } }
 
 func TestProgramWithLeaseInValueIsNotJudged(t *testing.T) {
 	if testing.Short() {

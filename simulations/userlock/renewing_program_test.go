@@ -63,10 +63,10 @@ func TestSequencesInRealTime(t *testing.T) {
 		all.Go(func() {
 			t.Run(test.bug, func(t *testing.T) {
 				found, _ := play(t, "", test.race)
-				require.Equal(t, verdict.Holds, found.Verdict, "%s%s", found.Reason, found.Story)
+				require.Equal(t, verdict.Holds, found.Verdict, "%s", found.Run)
 				found, c := play(t, test.bug, test.race)
-				require.True(t, c.isViolation(found), "%s%s", found.Reason, found.Story)
-				require.Equal(t, test.want, found.Consequence(), found.Story)
+				require.True(t, c.isViolation(found), "%s", found.Run)
+				require.Equal(t, test.want, found.Consequence(), "%s", found.Run)
 			})
 		})
 	}

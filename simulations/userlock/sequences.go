@@ -18,7 +18,7 @@ func DefaultLength() int { return sequences.DefaultBounds().Length }
 func (s *session) sequenceBounds() sequences.Bounds {
 	bounds := sequences.DefaultBounds()
 	bounds.Length, bounds.Faults = s.Length, min(bounds.Faults, s.Bounds.Faults)
-	bounds.Check, bounds.OneObject = s.Bounds.Check, s.Program != ""
+	bounds.Check, bounds.OneObject, bounds.OwnClock = s.Bounds.Check, s.Program != "", s.Program != ""
 	return bounds
 }
 

@@ -225,6 +225,9 @@ func (r *run) checkRefusal(o *object, m method, got result) result {
 	if got.err != nil && slices.ContainsFunc(r.all, func(o *object) bool { return o.unsure }) {
 		return got
 	}
+	if r.bounds.OwnClock && o.hadFault {
+		return got
+	}
 	r.pass(patience * r.longestLease)
 	got = r.call(o, m)
 	refusal := len(r.log.entries)

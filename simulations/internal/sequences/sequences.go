@@ -21,6 +21,7 @@ type Bounds struct {
 	Length      int               // steps of the longest sequence
 	Faults      int               // in one sequence
 	OneObject   bool              // each process has one lock object, and so one name
+	OwnClock    bool              // the lock's clock is not the simulated one, so a pause after errors may never end
 	Check       []judge.Invariant // nil: all promises. Sound is always checked
 	MaxCommands int               // limits the work, whatever the speed of the computer; 0: no limit
 }
