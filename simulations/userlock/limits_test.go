@@ -130,7 +130,7 @@ func TestSequencesOfAProgram(t *testing.T) {
 		"trusts its timer": verdict.NotOffered,
 	} {
 		lock := programWith(t, limitedPrefix+words)
-		lock.Length, lock.Bounds.Faults = 3, 0
+		lock.Length, lock.Bounds.Faults = 4, 0
 		s := &session{request: request{Lock: lock}, t: t}
 		s.useKind()
 		defer s.kind.(*program).processes.Close()
