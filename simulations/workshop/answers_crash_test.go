@@ -14,7 +14,7 @@ var crashes = []answer{
 		{"\tname   string\n", "\tname   string\n\town    string\n"},
 		{setHeld, "taken, err := l.client.SetNX(ctx, key(l.name), l.own, ttl).Result()\n\tif taken {\n\t\tl.token = l.own\n\t}\n\treturn taken, err\n"},
 	}},
-	{exercise: 2, name: "a panic in a goroutine", crash: "in TryLock:\npanic: no", edits: inTryLock("go func() { panic(\"no\") }()")},
+	{exercise: 2, name: "a panic in a goroutine", crash: "The lock panics at lock.go:45: no.", edits: inTryLock("go func() { panic(\"no\") }()")},
 	{exercise: 2, name: "an endless loop", crash: "The lock does not return from stage2_owner_token/exercise/lock.go:45, in TryLock.", edits: inTryLock("for l.name != \"\" {\n\t}")},
 	{exercise: 2, name: "an endless recursion", crash: "fatal error: stack overflow", edits: inTryLock("l.busy.Unlock()\n\tif _, err := l.TryLock(ctx, ttl); err == nil {\n\t\treturn true, nil\n\t}")},
 	{exercise: 2, name: "a channel without a sender", crash: "The lock never returns from lock.go:45.", edits: inTryLock("<-make(chan int)")},
