@@ -44,26 +44,30 @@ func Run(t *testing.T, f func(t *testing.T)) error {
 		err = r.finish(t)
 	}
 	if problem, _ := err.(*Problem); problem != nil {
-		r.addCalls(problem)
+		if problem.Cause.IsPanic() { // other goroutines may still run
+			r.guard.Settle()
+		}
+		problem.Calls = r.calls()
 	}
 	return err
 }
 
-// DescribeCalls names the function that returns Problem.Calls for the current bubble, if there is one. It is called from
-// outside of the bubble.
+// DescribeCalls names the function that returns Problem.Calls for the current bubble, if there is one. Any goroutine may call
+// it, also from outside of the bubble.
 func DescribeCalls(describe func() string) {
 	if r := currentRun(); r != nil {
 		r.describeCalls.Store(&describe)
 	}
 }
 
-func (r *run) addCalls(problem *Problem) {
-	if problem.Cause.IsPanic() { // other goroutines may still run
-		r.guard.Settle()
+// Calls describes the calls of the lock in the current bubble so far; "": they are unknown.
+func Calls() string { return currentRun().calls() }
+
+func (r *run) calls() string {
+	if r == nil || r.describeCalls.Load() == nil {
+		return ""
 	}
-	if describe := r.describeCalls.Load(); describe != nil {
-		problem.Calls = (*describe)()
-	}
+	return (*r.describeCalls.Load())()
 }
 
 // run is the state of one bubble. It is used from inside and from outside.

@@ -20,6 +20,7 @@ func Run(t *testing.T, subject locks.Subject, actors int, about []judge.Invarian
 	var w *world.World
 	err := bubble.Run(t, func(t *testing.T) {
 		w = newWorld(t, subject, actors, about...)
+		bubble.DescribeCalls(w.Calls)
 		defer w.Close()
 		run(w)
 	})
@@ -28,7 +29,7 @@ func Run(t *testing.T, subject locks.Subject, actors int, about []judge.Invarian
 		return nil
 	}
 	if problem != nil && problem.Cause.IsPanic() && w != nil { // nil: New has panicked
-		problem.Trace, problem.Calls = w.Trace(), w.Calls()
+		problem.Trace = w.Trace()
 	}
 	return problem
 }

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
 )
@@ -23,6 +24,7 @@ func (p *process) refuse(refusal parent.Ending) {
 		inOneLine := strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
 		refusal.Reason = i18n.Sprintf("%s; its last output: %s", refusal.Reason, inOneLine)
 	}
+	refusal.Calls = bubble.Calls()
 	parent.End(refusal)
 }
 

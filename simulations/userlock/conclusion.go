@@ -7,6 +7,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -98,7 +99,7 @@ func (c Conclusion) worstViolations() (worst []Finding) {
 	all := slices.Concat(c.Explorations, c.Races, c.ServerRaces, c.Sequences)
 	if c.Crash != "" {
 		all = append(all, Finding{Race: c.Last().Race, Verdict: verdict.Broken, Invariant: judge.Sound,
-			Cause: c.Cause, Message: c.Crash, Story: c.Crash + "\n"})
+			Cause: c.Cause, Message: c.Crash, Story: printable.Text(c.ended.calls, longestMessage) + c.Crash + "\n"})
 	}
 	all = slices.DeleteFunc(all, func(f Finding) bool { return !c.isViolation(f) })
 	for _, rule := range c.Rules {
@@ -122,12 +123,11 @@ func (f Finding) asViolation() Finding {
 	if f.panicsInValidUse() {
 		v.Invariant = judge.Sound
 	}
-	if v.Invariant == judge.Exclusion || v.Cause == cause.PanicUnacquired {
-		// The message names the call, and the sentence of the rule may be about another one.
-		v.Story = f.Transcript + judge.Violation{Invariant: v.Invariant, Text: v.Message}.String() + "\n"
-	} else {
-		v.Story = f.Rule + "\n" + f.Transcript + v.Message + "\n"
+	story := v.Message
+	if f.Cause != cause.Fatal && f.Cause != cause.Exit { // these have whole sentences
+		story = judge.Violation{Invariant: v.Invariant, Text: v.Message}.String()
 	}
+	v.Story = f.Transcript + story + "\n" // the sentence of the rule may be about another call
 	return v
 }
 

@@ -19,6 +19,7 @@ type exit struct {
 	culprit cause.Culprit
 	at      string // the line of the lock
 	detail  string // the fatal line of the Go runtime, the function that exits, or the state of a blocked goroutine
+	calls   string // see parent.Ending
 	reason  string // why the lock cannot be judged; "": it is a crash
 
 	sequence string // of calls, in which the process has ended; "": none

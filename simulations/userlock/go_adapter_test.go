@@ -43,6 +43,7 @@ func TestProgramAdapter(t *testing.T) {
 		files  map[string]string
 		want   verdict.Verdict
 		reason string
+		calls  string
 	}{
 		"a client for each lock, which is never closed": {want: verdict.Holds, files: map[string]string{"lock/internal/lock/lock.go": correct,
 			"lock/lab adapter.go": adapter("shop/lock", "shop/lock/internal/lock", "New(labClient,", "New(redis.NewClient(&redis.Options{Addr: labAddress}),")}},
@@ -51,8 +52,8 @@ func TestProgramAdapter(t *testing.T) {
 			"lock/lab adapter.go": adapter(`"example.com/shop/lock"`, "", "lock.New", "New")}},
 		"a panic": {want: verdict.NotJudged, reason: "panic: no driver", files: map[string]string{"lock/lock.go": correct,
 			"lock/lab adapter.go": adapter("return l.Unlock(ctx)", `panic("no driver")`)}},
-		"a panic of the lock": {want: verdict.Broken, reason: "lock.go:5, in Fail:\npanic: strings: negative", files: map[string]string{"lock/lock.go": correct,
-			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("return l.Unlock(ctx)", "lock.Fail(); return nil")}},
+		"a panic of the lock": {want: verdict.Broken, reason: "lock.go:5, in Fail:\npanic: strings: negative", calls: "TryLock()", files: map[string]string{"lock/lock.go": correct,
+			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("return l.Unlock(ctx)", "if l.Unlock(ctx) != nil { lock.Fail() }; return nil")}},
 		"a panic in a goroutine": {want: verdict.Broken, reason: "lock.go:5, in Fail", files: map[string]string{"lock/lock.go": correct,
 			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("return l.Unlock(ctx)", "go lock.Fail(); select {}")}},
 		"a panic in newLabLock": {want: verdict.NotJudged, reason: "the adapter fails at", files: map[string]string{"lock/lock.go": correct,
@@ -68,6 +69,9 @@ func TestProgramAdapter(t *testing.T) {
 			c := conclude(t, Lock{Program: "lock/lab adapter.go", Dir: dir, Bounds: explorer.Bounds{Faults: 1}})
 			require.Equal(t, test.want, c.Verdict, "%s%s %v", c.Compiler, c.Reason, c.Broken)
 			require.Contains(t, c.Compiler+c.Reason+c.Crash, test.reason)
+			if test.calls != "" {
+				require.Contains(t, c.Violations[0].Story, test.calls)
+			}
 			require.Equal(t, before, listing(t, dir), "the judge writes nothing there")
 		})
 	}

@@ -74,6 +74,8 @@ func (l *Lock) misbehave(how string) {
 		defer l.mu.Unlock() // mutex
 	case "cancel":
 		defer l.cancel() // cancel
+	case "exit":
+		os.Exit(1)
 	case "none":
 		go generic(1)
 		go generic[int](1)
@@ -98,10 +100,15 @@ func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
 	built, err := lock.build(t.Context(), root)
 	require.NoError(t, err)
 	defer built.remove()
-	judge := func(how string) Finding {
+	runChild := func(how string) outcome {
 		t.Setenv("PANIC", how)
 		child, err := built.judge(t.Context(), request{Lock: lock}, func(Finding) {})
 		require.NoError(t, err)
+		return child
+	}
+	require.Contains(t, runChild("exit").exit.calls, "TryLock() = true, Unlock()")
+	judge := func(how string) Finding {
+		child := runChild(how)
 		require.Zero(t, child.Remaining, "%s has ended the process: %s", how, child.exit.crash())
 		return child.Last()
 	}

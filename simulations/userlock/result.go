@@ -100,7 +100,7 @@ func (j *Judged) processEnded(e exit) (canContinue bool) {
 	if e.reason != "" {
 		last = last.with(verdict.Report{Verdict: verdict.NotJudged, Reason: e.reason})
 	}
-	last.Cause = e.cause
+	last.Cause, last.Transcript = e.cause, e.calls
 	j.Findings[len(j.Findings)-1] = last
 	return true
 }

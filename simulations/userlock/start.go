@@ -135,7 +135,7 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 	default:
 		o.Printed, o.exit = p.explainExit(report.Ending, output)
 	}
-	o.exit.culprit = p.culprit()
+	o.exit.culprit, o.exit.calls = p.culprit(), report.Ending.Calls
 	if o.Last().Sequences {
 		o.exit.sequence = parent.LastMark(p.reportFile())
 	}

@@ -51,7 +51,7 @@ type Report struct {
 	Reason    string          `json:"reason,omitempty"`    // if NotJudged or NotOffered
 	Lacks     string          `json:"lacks,omitempty"`     // the command that is the reason, because the embedded Redis lacks it: "HPEXPIRE"
 	Sentence  string          `json:"sentence,omitempty"`  // Violation.Text as a whole sentence, if the lock has ended its bubble
-	Calls     string          `json:"calls,omitempty"`     // that have led to a panic, in whole lines
+	Calls     string          `json:"calls,omitempty"`     // that have led to a panic or another end of the bubble, in whole lines
 	Trace     trace.Trace     `json:"events,omitempty"`    // of the race, or of the run that breaks a promise
 	Point     int             `json:"point,omitempty"`     // the number of events with which the race has made its point; 0: all
 	Schedule  string          `json:"schedule,omitempty"`  // replays the run; "" for a race

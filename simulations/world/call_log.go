@@ -16,8 +16,10 @@ type loggedCall struct {
 // shownCalls is how many calls of a process Calls describes.
 const shownCalls = 6
 
-// Calls describes the latest calls of the lock, in one line for each process that has made any.
+// Calls describes the latest calls of the lock, in one line for each process that has made any. Any goroutine may call it.
 func (w *World) Calls() (lines string) {
+	w.callsMu.Lock()
+	defer w.callsMu.Unlock()
 	for _, a := range w.actors {
 		var calls []string
 		for _, call := range a.calls {
@@ -35,6 +37,18 @@ func (w *World) Calls() (lines string) {
 		}
 	}
 	return lines
+}
+
+// logCall makes a call of the lock, and logs it.
+func (a *Actor) logCall(method string, call func() (result string)) {
+	mu := &a.world.callsMu
+	mu.Lock()
+	a.calls = append(a.calls, loggedCall{method: method})
+	mu.Unlock()
+	result := call()
+	mu.Lock()
+	a.calls[len(a.calls)-1].result = result
+	mu.Unlock()
 }
 
 func resultOf(err error) string {

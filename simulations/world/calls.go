@@ -115,10 +115,8 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 // meanwhile.
 func (a *Actor) runLock(t *sim.RunToken, method string, call func() (result string)) (sent bool) {
 	before := a.process.StepsTaken()
-	a.calls = append(a.calls, loggedCall{method: method})
 	t.Release()
-	result := call()
-	a.calls[len(a.calls)-1].result = result
+	a.logCall(method, call)
 	t.YieldReturn()
 	sent = a.process.StepsTaken() > before
 	a.world.judge.Returned(&a.holder, sent)

@@ -13,6 +13,7 @@ package world
 
 import (
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -34,6 +35,7 @@ type World struct {
 	lockName string
 	start    time.Time
 	actors   []*Actor
+	callsMu  sync.Mutex // for Actor.calls
 
 	faultPlanned bool   // the scenario wants a fault at one command
 	failsFast    bool   // see FailFast

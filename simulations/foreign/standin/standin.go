@@ -36,7 +36,9 @@ func Dial[F any](newClient F) F {
 // End replaces a function that ends the process, such as os.Exit. The replacement reports the stack first.
 func End[F any](name string, end F) F {
 	return reflect.MakeFunc(reflect.TypeOf(end), func([]reflect.Value) []reflect.Value {
-		parent.End(parent.Ending{Kind: parent.Exit, Reason: "fatal error: the lock calls " + name, Brief: name, Stacks: string(debug.Stack())})
+		parent.End(parent.Ending{
+			Kind: parent.Exit, Reason: "fatal error: the lock calls " + name, Brief: name, Stacks: string(debug.Stack()), Calls: bubble.Calls(),
+		})
 		return nil
 	}).Interface().(F)
 }

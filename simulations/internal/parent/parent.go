@@ -27,6 +27,7 @@ type Ending struct {
 	Brief  string // Reason without the output of a program; for Exit, the function; for OwnConnection, the address
 	At     string // for OwnConnection, the line of the lock
 	Stacks string // of the goroutines that may explain it, as the Go runtime prints them
+	Calls  string // of the lock in the run that has ended, in whole lines; "": they are unknown
 }
 
 // Kind is the kind of an Ending.
