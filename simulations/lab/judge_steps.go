@@ -49,17 +49,17 @@ func moreResults(c userlock.Conclusion) string {
 	return i18n.Sprintf("In %d of the races, the lock makes no promise and does not hold. SHOW=all shows the result of each race and rule.", len(unpromised))
 }
 
-// sequencesText says which promises hold in the sequences of calls.
+// sequencesText has the result of the sequences of calls.
 func sequencesText(c userlock.Conclusion) string {
 	lines := ""
 	for _, f := range c.Sequences {
 		switch f.Verdict {
 		case verdict.Broken:
 			lines += verdictColumn(f.Verdict) + string(f.Invariant) + "\n"
-		case verdict.Holds:
-			lines += verdictColumn(f.Verdict) + list(f.Checked) + "\n        " + i18n.Sprintf("%s sequences", drawing.Thousands(f.Schedules)) + "\n"
+		case verdict.Holds, verdict.Stopped:
+			lines += verdictColumn(f.Verdict) + i18n.Sprintf("%s sequences, of up to %d steps", drawing.Thousands(f.Schedules), f.Length) + "\n"
 		default:
-			lines += drawing.Pad(7, resultWord(f)) + " " + list(f.Checked) + "\n"
+			lines += resultWord(f) + "\n"
 		}
 	}
 	if lines == "" {

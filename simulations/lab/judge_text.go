@@ -101,8 +101,9 @@ func beforeVerdict(lock userlock.Lock, c userlock.Conclusion, show detail) strin
 	if c.Incomplete {
 		text += paragraph(skippedSteps(lock, c))
 	}
+	text += "\n"
 	for _, list := range c.Scope() {
-		text += "\n" + list.Heading + "\n- " + strings.Join(list.Sentences, "\n- ") + "\n"
+		text += "## " + list.Heading + "\n- " + strings.Join(list.Sentences, "\n- ") + "\n"
 	}
 	return text + violationsText(lock, c, show) + "\n"
 }

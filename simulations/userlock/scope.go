@@ -102,7 +102,7 @@ func (c Conclusion) notTested() (sentences []string) {
 	case untried != "":
 		sentences = append(sentences, i18n.Sprintf("Some interleavings: %s.", untried))
 	case c.RealTime != "":
-		sentences = append(sentences, i18n.Text("Other interleavings, and the general rules."))
+		sentences = append(sentences, i18n.Text("Other interleavings and sequences of calls, and the general rules."))
 	case c.Findings != nil && !c.lastExploration().hasVerdict():
 		sentences = append(sentences, i18n.Text("Other interleavings."))
 	case slices.Contains(c.Methods, "Lock") && !slices.Contains(c.Explorations[0].Checked, judge.BoundedWait) && !c.selected:
