@@ -28,6 +28,7 @@ const (
 	likeMutex            // an attempt blocks while its process holds the name
 	pausesAfterErr       // it refuses for two leases after an error
 	insists              // Unlock tries until Redis answers, without a pause
+	undoesAttempts       // it releases after an error
 	hiddenKey            // the judge does not know its key
 
 	// These are bugs.
@@ -48,6 +49,7 @@ const (
 	leaksSlots
 	secondUnlockPanics
 	secondUnlockHangs
+	ignoresTimeLimit
 )
 
 // variables are those of the lock's package in one process.
@@ -123,6 +125,9 @@ func (l *testLock) TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 }
 
 func (l *testLock) Lock(ctx context.Context, ttl time.Duration) error {
+	if l.has(ignoresTimeLimit) {
+		ctx = context.Background()
+	}
 	for start, lease := time.Now(), ttl; ctx.Err() == nil; time.Sleep(ttl / 16) {
 		if l.has(leaseFromStartOfWait) {
 			lease = ttl - time.Since(start)
@@ -158,6 +163,9 @@ func (l *testLock) attempt(ctx context.Context, ttl, lease time.Duration) (bool,
 	ok, err := l.set(ctx, lease)
 	if err != nil && l.has(pausesAfterErr) {
 		l.pausedUntil = time.Now().Add(2 * ttl)
+	}
+	if err != nil && l.has(undoesAttempts) {
+		release.Run(ctx, l.client, []string{l.key}, l.token)
 	}
 	if err != nil && l.has(leaksSlots) {
 		l.shared.leaked++

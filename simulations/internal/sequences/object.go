@@ -91,13 +91,17 @@ func (r *run) create(o *object) locks.Locker {
 	r.locked(func() {
 		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s = New(%q)", o.label, o.name.text)})
 	})
-	o.locker, o.calls = o.process.subject.Holder([]redis.UniversalClient{o.process.client}, o.name.text), make(chan func(), 1)
+	created := make(chan struct{})
+	o.calls = make(chan func(), 1)
 	go func() {
 		defer bubble.Catch()
+		o.locker = o.process.subject.Holder([]redis.UniversalClient{o.process.client}, o.name.text)
+		close(created)
 		for call := range o.calls {
 			call()
 		}
 	}()
+	<-created
 	return o.locker
 }
 
@@ -177,8 +181,9 @@ func (r *run) neverReturns(o *object, m method) {
 	}
 	call := o.label + "." + m.String()
 	r.locked(func() { r.record(nil, trace.Event{Kind: trace.Busy, Actor: o.process.name, Call: call}) })
-	r.violate(violation{
-		severity: fails, promise: judge.Sound, conflict: trace.EndlessCall, object: o,
-		text: i18n.Sprintf("%s does not return", call),
-	})
+	v := violation{severity: fails, promise: judge.Sound, conflict: trace.EndlessCall, object: o, text: i18n.Sprintf("%s does not return", call)}
+	if m == lock {
+		v.severity, v.promise, v.conflict = blocked, judge.BoundedWait, trace.StillWaiting
+	}
+	r.violate(v)
 }

@@ -19,8 +19,13 @@ func (r *run) nextSteps() []*step {
 	})
 }
 
-// offers reports whether the lock can take the step.
+// offers reports whether the lock can take the step. A holder does not change its TTL: an adapter often needs a new
+// object of its library for that.
 func (r *run) offers(s *step) bool {
+	o, offered := r.objects[s.object], r.conventions.terms[s.method]
+	if offered.lease > 0 && o.unpaired > 0 && o.name.owner == o && offered.lease != o.lease {
+		return false
+	}
 	if r.bounds.OneObject && (s.object == second || s.object == other) || s.object == other && !r.conventions.names {
 		return false
 	}

@@ -41,8 +41,8 @@ func (r *run) acquire(o *object, s *step) {
 	o.unsure = !got.ok && (o.unsure || s.fault != noFault)
 	if got.ok {
 		r.enter(o, offered, got)
-	} else if got.err != nil && s.fault != noFault && offered.lease < o.lease {
-		o.until = time.Time{} // the holder has asked for a shorter lease, and may have got it
+	} else if got.err != nil && s.fault != noFault {
+		o.until = time.Time{} // the attempt may have shortened the lease, or have been undone by a release
 	}
 }
 
@@ -99,11 +99,8 @@ func (r *run) enter(o *object, offered terms, got result) {
 			o.until = time.Time{}
 		case o.renews || o.context != nil:
 			o.until = got.at.Add(forever)
-		case again: // a reentrant lock need not extend its lease
-			o.until = got.at.Add(2 * gap)
-			if o.name.owner == o && o.name.ends.After(o.until) {
-				o.until = o.name.ends.Add(-gap)
-			}
+		case again:
+			o.until = o.endAfterReentry(got.at)
 		default: // a lock may round its lease down to seconds
 			o.until = got.at.Add(offered.lease - min(time.Second, offered.lease/2))
 		}
@@ -119,6 +116,19 @@ func (r *run) enter(o *object, offered terms, got result) {
 	if !again && got.fence != nil {
 		r.checkFence(o, *got.fence)
 	}
+}
+
+// endAfterReentry returns until when a caller relies on a success that follows another one. The lock need not extend its
+// lease then, and the Unlock for this success may restore the earlier lease.
+func (o *object) endAfterReentry(success time.Time) time.Time {
+	soon, end := success.Add(2*gap), o.name.ends.Add(-gap)
+	switch {
+	case o.name.owner != o || end.Before(soon):
+		return soon
+	case o.depth > 1 && o.until.Before(end):
+		return o.until
+	}
+	return end
 }
 
 // release takes a step that calls Unlock.

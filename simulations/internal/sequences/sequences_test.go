@@ -3,6 +3,7 @@ package sequences_test
 import (
 	"encoding/json"
 	"flag"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -19,6 +20,15 @@ import (
 var whole = flag.Bool("whole", false, "try the correct locks within the default bounds, which takes longer")
 
 func upTo(length int) sequences.Bounds { return sequences.Bounds{Length: length, Faults: 1} }
+
+// smallestFor returns the cheapest bounds that include these steps.
+func smallestFor(steps string) sequences.Bounds {
+	return sequences.Bounds{
+		Length:    strings.Count(steps, ",") + 1,
+		Faults:    len(regexp.MustCompile(`cut|lost|noreply`).FindAllString(steps, -1)),
+		OneObject: !regexp.MustCompile(`a2|a3`).MatchString(steps),
+	}
+}
 
 func conflictOf(r verdict.Report) trace.ConflictKind { return r.Trace[len(r.Trace)-1].Conflict.Kind }
 
@@ -43,12 +53,13 @@ func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
 		"busy after a loss":    {[]trait{staysBusyAfterLoss}, "a1.try,wait,a1.unlock,a1.try", judge.Sound, ""},
 		"panic":                {[]trait{secondUnlockPanics}, "a1.try,a1.unlock,a1.unlock", judge.Sound, ""},
 		"hang":                 {[]trait{secondUnlockHangs}, "a1.try,a1.unlock,a1.unlock", judge.Sound, trace.EndlessCall},
+		"endless wait":         {[]trait{watchdog, ignoresTimeLimit}, "b1.try,a1.lock", judge.BoundedWait, trace.StillWaiting},
 		"forgotten token":      {[]trait{refusalForgetsToken}, "a1.try,a1.try,a1.unlock", judge.NoOrphan, trace.NotReleased},
 		"Context after a wait": {[]trait{tells, contextFromStartOfWait}, "b1.try,a1.lock-late", judge.Told, trace.FalseLoss},
 		"old Context":          {[]trait{tells, contextOfFirstUse}, "a1.try,a1.unlock,a1.try", judge.Told, trace.FalseLoss},
 	} {
 		t.Run(name, func(t *testing.T) {
-			subject, bounds := subjectWith(want.traits...), upTo(strings.Count(want.steps, ",")+1)
+			subject, bounds := subjectWith(want.traits...), smallestFor(want.steps)
 			found := sequences.Explore(t, subject, bounds, func(soFar sequences.Result) bool { return soFar.Verdict != verdict.Broken })
 			found.Require(t, verdict.Broken, want.promise)
 			require.Equal(t, "Seq:"+want.steps, found.Schedule, found.Report)
@@ -69,20 +80,20 @@ func asJSON(t *testing.T, tr trace.Trace) string {
 }
 
 func TestCorrectLocksAreNotAccused(t *testing.T) {
-	bounds := sequences.DefaultBounds()
-	if !*whole {
-		bounds.Length = 3
-	}
 	for name, traits := range map[string][]trait{
 		"reentrant":                   {watchdog, reentrant},
 		"single use":                  {tells, singleUse},
 		"bound to its context":        {watchdog, contextBound, reentrant},
-		"ends with its context":       {endsWithCall},
+		"releases by itself":          {endsWithCall, undoesAttempts},
 		"blocks like a mutex":         {likeMutex},
 		"pauses, insists, and fences": {watchdog, pausesAfterErr, insists, fences},
 		"hidden key":                  {hiddenKey, reentrant},
 	} {
 		t.Run(name, func(t *testing.T) {
+			bounds := sequences.DefaultBounds()
+			if !*whole {
+				bounds.Length, bounds.OneObject = 3, !slices.Contains(traits, likeMutex)
+			}
 			found := sequences.Explore(t, subjectWith(traits...), bounds, nil)
 			require.Equal(t, verdict.Holds, found.Verdict, "%s\n%s", found.Schedule, found.Report)
 			require.Equal(t, bounds.Length, found.Length)
@@ -92,8 +103,10 @@ func TestCorrectLocksAreNotAccused(t *testing.T) {
 
 func TestTheWorstViolationIsReported(t *testing.T) {
 	subject := subjectWith(watchdog, stopsAfterRelease, periodOfFirstTTL)
-	sequences.Explore(t, subject, upTo(2), nil).Require(t, verdict.Broken, judge.NoOrphan)
-	sequences.Explore(t, subject, upTo(3), nil).Require(t, verdict.Broken, judge.Exclusion)
+	bounds := sequences.Bounds{Length: 2, Faults: 1, OneObject: true}
+	sequences.Explore(t, subject, bounds, nil).Require(t, verdict.Broken, judge.NoOrphan)
+	bounds.Length++
+	sequences.Explore(t, subject, bounds, nil).Require(t, verdict.Broken, judge.Exclusion)
 }
 
 func TestOnlyTheCheckedPromisesCount(t *testing.T) {
