@@ -30,7 +30,7 @@ var expectedVerdicts = []struct {
 
 	short bool // judge the lock with -short, too
 }{
-	{folder: "lua", faults: 1, verdict: verdict.Holds, short: true},
+	{folder: "lua", faults: 1, length: 2, verdict: verdict.Holds, short: true},
 	{folder: "lua", promises: []judge.Invariant{judge.NoOrphan, judge.OwnerOnly}, faults: 1, verdict: verdict.Holds},
 	{folder: "plain_delete", promises: only(judge.OwnerOnly), verdict: verdict.Broken, conflict: trace.KeyDeleted, short: true},
 
