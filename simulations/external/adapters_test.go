@@ -91,6 +91,17 @@ func TestAdaptersWithWatchdogThroughTheJudge(t *testing.T) {
 		},
 	} {
 		all.Go(func() {
+			if language == "Java" { // more JVMs would make the machine too slow for real time
+				return
+			}
+			t.Run(language+" after a failed Unlock", func(t *testing.T) {
+				lock := lock(t)
+				lock.Race = "failed-unlock"
+				_, races := judge(t, lock)
+				require.Equal(t, verdict.Holds, races[lock.Race])
+			})
+		})
+		all.Go(func() {
 			t.Run(language, func(t *testing.T) {
 				lock := lock(t)
 				c, races := judge(t, lock)

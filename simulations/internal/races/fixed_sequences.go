@@ -100,10 +100,7 @@ func (r run) loseLease(a *world.Actor) {
 // workAgain lets a process that has used its lock object acquire the lock again, and work. The lock may refuse that.
 func (r run) workAgain(a, rival *world.Actor) {
 	r.finish(a)
-	before := len(r.Trace())
-	r.begin(a, ttl)
-	r.finish(a)
-	if r.since(before).Has(trace.Entered) {
+	if r.call(a, ttl).Has(trace.Entered) {
 		r.work(a, rival, ttl, 2)
 	}
 }

@@ -23,31 +23,28 @@ func LongWork(realTime bool) int {
 	return 100
 }
 
-// begin calls the method after which the lock renews its lease.
-func (r run) begin(a *world.Actor, lease time.Duration) {
+// call calls the method after which the lock renews its lease. It returns the events up to its result.
+func (r run) call(a *world.Actor, lease time.Duration) trace.Trace {
+	before := len(r.Trace())
 	if slices.Equal(r.Renews, []string{"Lock"}) {
 		a.Lock(lease, ttl)
 	} else {
 		a.TryLock(lease)
 	}
+	for range 6 { // three leases
+		r.finish(a)
+	}
+	return r.Trace()[min(before, len(r.Trace())):]
 }
 
-// since returns the trace without so many events at its start.
-func (r run) since(events int) trace.Trace { return r.Trace()[min(events, len(r.Trace())):] }
-
-// attempt tries to acquire the free lock. It returns false if the lock reports an error.
-// After a refusal, or if the call does not return, it ends the race.
+// attempt tries to acquire the free lock. It returns false if the lock reports an error. After a refusal, or if the call
+// does not return, it ends the race.
 func (r run) attempt(a *world.Actor, lease time.Duration) (acquired bool) {
 	r.finish(a)
 	if a.Inside() { // an earlier attempt was slow
 		return true
 	}
-	before := len(r.Trace())
-	r.begin(a, lease)
-	for range 6 { // three leases
-		r.finish(a)
-	}
-	switch since := r.since(before); {
+	switch since := r.call(a, lease); {
 	case since.Has(trace.Entered):
 		return true
 	case since.Has(trace.Failed):
