@@ -61,6 +61,9 @@ func TestPanic(t *testing.T) {
 		{"Unlock without an acquisition", want{cause.PanicUnacquired, true, ": no handle"}, func(l testLock) {
 			_ = frames.UnlockUnacquired(context.Background(), noHandle{l})
 		}},
+		{"a second Unlock", want{cause.Panic, true, ": no handle; "}, func(l testLock) {
+			_ = frames.UnlockAgain(context.Background(), noHandle{l})
+		}},
 		{"Goexit", want{cause.Goexit, true, ""}, func(l testLock) {
 			l.nextLine()
 			runtime.Goexit()

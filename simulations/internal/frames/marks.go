@@ -17,6 +17,11 @@ func UnlockUnacquired(ctx context.Context, lock interface{ Unlock(context.Contex
 	return lock.Unlock(ctx)
 }
 
+// UnlockAgain calls Unlock of a lock that has had one since its last acquisition.
+func UnlockAgain(ctx context.Context, lock interface{ Unlock(context.Context) error }) error {
+	return lock.Unlock(ctx)
+}
+
 // AwaitProgram calls a function that waits for a lock in another language, and has its own time limit.
 func AwaitProgram(wait func()) { wait() }
 

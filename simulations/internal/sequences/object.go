@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -37,6 +38,8 @@ type object struct {
 	locker  locks.Locker // nil until its first call
 	calls   chan func()  // each object has its own goroutine, which a lock may take for the holder
 	inCall  bool
+
+	acquisitions, unlocks int // only its goroutine uses these
 
 	used       bool // it has been called
 	hadFault   bool // in one of its calls
@@ -125,15 +128,15 @@ func (r *run) begin(o *object, m method, timeLimit time.Duration) <-chan result 
 		r.observe(nil)
 		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s.%s(%s)", o.label, m, arguments)})
 	})
-	o.calls <- func() { done <- invoke(o.locker, m, timeLimit) }
+	o.calls <- func() { done <- o.invoke(m, timeLimit) }
 	return done
 }
 
-func invoke(locker locks.Locker, m method, timeLimit time.Duration) result {
-	ctx, got := context.Background(), result{returned: true, ok: true}
+func (o *object) invoke(m method, timeLimit time.Duration) result {
+	locker, ctx, got := o.locker, context.Background(), result{returned: true, ok: true}
 	switch m {
 	case unlock:
-		got.err = locker.Unlock(ctx)
+		got.err = o.unlock(ctx)
 	case lock:
 		limited, cancel := context.WithTimeout(ctx, timeLimit+unround)
 		defer cancel()
@@ -142,6 +145,9 @@ func invoke(locker locks.Locker, m method, timeLimit time.Duration) result {
 		got.ok, got.err = locker.TryLock(ctx, m.ttl())
 	}
 	got.ok, got.at = got.ok && got.err == nil, time.Now()
+	if got.ok && m != unlock {
+		o.acquisitions, o.unlocks = o.acquisitions+1, min(o.unlocks, o.acquisitions)
+	}
 	if notifier, tells := locker.(locks.LossNotifier); tells && got.ok && m != unlock {
 		got.context = notifier.Context()
 	}
@@ -149,6 +155,18 @@ func invoke(locker locks.Locker, m method, timeLimit time.Duration) result {
 		got.fence = new(fencer.FencingToken())
 	}
 	return got
+}
+
+// unlock marks a call that the author of the lock may not expect, so that a panic in it can say so.
+func (o *object) unlock(ctx context.Context) error {
+	o.unlocks++
+	switch {
+	case o.acquisitions == 0:
+		return frames.UnlockUnacquired(ctx, o.locker)
+	case o.unlocks > o.acquisitions:
+		return frames.UnlockAgain(ctx, o.locker)
+	}
+	return o.locker.Unlock(ctx)
 }
 
 // await returns the result of a call. If there is none, the run is over.

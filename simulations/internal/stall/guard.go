@@ -1,6 +1,7 @@
 package stall
 
 import (
+	"runtime/metrics"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -77,9 +78,20 @@ var never = make(chan struct{})
 // Settle waits until no goroutine of an abandoned bubble runs, but not for one that loops without end.
 func (g *Guard) Settle() {
 	runs := func(one stacktrace.Goroutine) bool { return !Blocked(one) && one.State != "chan receive" } // as in Abandon
-	for start := time.Now(); slices.ContainsFunc(g.Goroutines(), runs) && time.Since(start) < maxBusy; {
+	const cheapLooks = 50                                                                               // a dump has the goroutines of all abandoned bubbles, and a search can abandon hundreds
+	for looks, start := 0, time.Now(); !runsAlone() && time.Since(start) < maxBusy; looks++ {
+		if looks >= cheapLooks && !slices.ContainsFunc(g.Goroutines(), runs) {
+			return
+		}
 		time.Sleep(time.Millisecond)
 	}
+}
+
+// runsAlone reports whether all other goroutines of the process wait.
+func runsAlone() bool {
+	samples := []metrics.Sample{{Name: "/sched/goroutines/running:goroutines"}, {Name: "/sched/goroutines/runnable:goroutines"}}
+	metrics.Read(samples)
+	return samples[0].Value.Uint64()+samples[1].Value.Uint64() <= 1
 }
 
 // Bubble returns the number of the bubble, or "" if it has not started.
