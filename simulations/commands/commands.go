@@ -137,7 +137,7 @@ func Stage(lock string) string {
 }
 
 // IsSchedule reports whether the argument that names a run is a schedule, and not a race. A schedule begins with a
-// process, or with its kind and a colon: "Seq:a.try,a.unlock".
+// process, or with its kind and a colon: "Seq:a1.try,a1.unlock".
 func IsSchedule(run string) bool {
 	return strings.IndexAny(run, "ABCD") == 0 || strings.Contains(run, ":")
 }
