@@ -209,6 +209,8 @@ func shortName(function string) string {
 	if _, method, found := strings.Cut(name, ")."); found { // of (*Lock)
 		name = method
 	}
-	name, _, _ = strings.Cut(name, ".func")
+	for _, generated := range []string{".func", ".gowrap", ".deferwrap"} {
+		name, _, _ = strings.Cut(name, generated)
+	}
 	return name
 }
