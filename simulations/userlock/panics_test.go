@@ -106,7 +106,7 @@ func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
 		require.NoError(t, err)
 		return child
 	}
-	require.Contains(t, runChild("exit").exit.calls, "TryLock() = true, Unlock()")
+	require.Contains(t, runChild("exit").exit.calls, "TryLock(), Unlock()")
 	judge := func(how string) Finding {
 		child := runChild(how)
 		require.Zero(t, child.Remaining, "%s has ended the process: %s", how, child.exit.crash())
