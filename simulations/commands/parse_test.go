@@ -71,24 +71,24 @@ func TestCommandsNameTheCaller(t *testing.T) {
 func TestArgumentsByPlaceOrName(t *testing.T) {
 	judge, _ := Find("judge")
 	for given, want := range map[string][]string{
-		"lock":                      {"lock", "", "", "", "", "", ""},
-		"lock 3 FORMAT=json":        {"lock", "3", "", "", "", "json", ""},
-		"FAULTS=0 lock ACTORS=2":    {"lock", "2", "", "0", "", "", ""},
-		"ACTORS=2 lock 1":           {"lock", "2", "1", "", "", "", ""},
-		"LOCK=lock PROMISES=told,":  {"lock", "", "", "", "told,", "", ""},
-		"PROGRAM=./adapter 3":       {"PROGRAM=./adapter", "3", "", "", "", "", ""},
-		"JAVA_CP=a:b JAVA_LOCK=C 3": {"JAVA_LOCK=C JAVA_CP=a:b", "3", "", "", "", "", ""},
+		"lock":                      {"lock", "", "", "", "", "", "", ""},
+		"lock 3 FORMAT=json":        {"lock", "3", "", "", "", "json", "", ""},
+		"FAULTS=0 lock ACTORS=2":    {"lock", "2", "", "0", "", "", "", ""},
+		"ACTORS=2 lock 1":           {"lock", "2", "1", "", "", "", "", ""},
+		"LOCK=lock PROMISES=told,":  {"lock", "", "", "", "told,", "", "", ""},
+		"PROGRAM=./adapter 3":       {"PROGRAM=./adapter", "3", "", "", "", "", "", ""},
+		"JAVA_CP=a:b JAVA_LOCK=C 3": {"JAVA_LOCK=C JAVA_CP=a:b", "3", "", "", "", "", "", ""},
 	} {
 		values, err := judge.Arguments(strings.Fields(given))
 		require.NoError(t, err)
 		require.Equal(t, want, values, given)
 	}
 	for given, want := range map[string]string{
-		"":                "judge needs more arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP",
-		"lock COLOUR=red": "judge has no argument COLOUR; its arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS",
-		"1 2 3 4 5 6 7 8": "judge has at most 7 arguments",
-		"lock LOCK=other": "LOCK",
-		"lock 2 ACTORS=2": "ACTORS",
+		"":                  "judge needs more arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP",
+		"lock COLOUR=red":   "judge has no argument COLOUR; its arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS",
+		"1 2 3 4 5 6 7 8 9": "judge has at most 8 arguments",
+		"lock LOCK=other":   "LOCK",
+		"lock 2 ACTORS=2":   "ACTORS",
 	} {
 		_, err := judge.Arguments(strings.Fields(given))
 		require.ErrorContains(t, err, want, given)
