@@ -75,7 +75,7 @@ var jobFaults = []struct {
 func TestJobOnRealServers(t *testing.T) {
 	switch {
 	case buyOf == nil:
-		rebuild(t, ".answer")
+		runWithExercises(t, ".answer")
 		return
 	case os.Getenv(jobReceiver) != "":
 		runInstance(t)

@@ -150,7 +150,7 @@ func refund(t *testing.T, desk *cashDesk) {
 func withCheckout(t *testing.T, suffix string, test func(*pgtest.Server, *realredis.Server)) {
 	switch {
 	case buyOf == nil:
-		rebuild(t, suffix)
+		runWithExercises(t, suffix)
 	case os.Getenv("CHECKOUT_ORDER") != "":
 		os.Exit(handleRequest(t))
 	default:
