@@ -25,12 +25,17 @@ func newDatabase(pool *sql.DB, event int64) shop.GuardedDB {
 }
 
 func (d database) Transaction(ctx context.Context, work func(shop.GuardedTx) error) error {
-	tx, err := d.pool.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelReadCommitted})
+	return inTransaction(ctx, d.pool, func(tx *sql.Tx) error { return work(queries{tx, d.event}) })
+}
+
+// inTransaction calls work. It then commits, or rolls back if work has returned an error.
+func inTransaction(ctx context.Context, pool *sql.DB, work func(*sql.Tx) error) error {
+	tx, err := pool.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelReadCommitted})
 	if err != nil {
 		return err
 	}
 	defer tx.Rollback()
-	if err := work(queries{tx, d.event}); err != nil {
+	if err := work(tx); err != nil {
 		return err
 	}
 	return tx.Commit()

@@ -14,15 +14,7 @@ type wallet struct {
 }
 
 func (w wallet) Transaction(ctx context.Context, work func(shop.WalletTx) error) error {
-	tx, err := w.pool.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelReadCommitted})
-	if err != nil {
-		return err
-	}
-	defer tx.Rollback()
-	if err := work(walletTx{queries{db: tx}, w.id}); err != nil {
-		return err
-	}
-	return tx.Commit()
+	return inTransaction(ctx, w.pool, func(tx *sql.Tx) error { return work(walletTx{queries{db: tx}, w.id}) })
 }
 
 // walletTx implements shop.WalletTx with one statement for each method.
