@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -147,6 +148,53 @@ func (c checkout) refusesAfterAnError() error {
 	return nil
 }
 
+// storesARefusedOrder takes the order for a debited one when it comes again.
+func (c checkout) storesARefusedOrder() error {
+	var refusal error
+	err := shop.Transact(c.ctx, c.wallet, func(tx shop.WalletTx) error {
+		added, err := tx.AddOrder(c.ctx, c.OrderID)
+		if added {
+			refusal = tx.Debit(c.ctx, c.Amount)
+		}
+		return err
+	})
+	if err != nil || refusal != nil {
+		return cmp.Or(err, refusal)
+	}
+	return c.pay(c.OrderID)
+}
+
+// repeatsItsCommit takes a refusal of the second try for the effect of the first, but another order can have the money.
+func (c checkout) repeatsItsCommit() error {
+	_, err := c.debit(nothingMore)
+	if err != nil && !errors.Is(err, shop.ErrNoFunds) {
+		_, err = c.debit(nothingMore)
+		if errors.Is(err, shop.ErrNoFunds) {
+			err = nil
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return c.pay(c.OrderID)
+}
+
+// reliesOnTheFirstClick never gives up, so only a crash ends its lease before the payment.
+func (c checkout) reliesOnTheFirstClick() error {
+	lock := lua.New(c.client, c.OrderID)
+	taken, err := lock.TryLock(c.ctx, 30*time.Second)
+	if !taken {
+		time.Sleep(2 * time.Minute)
+		return err
+	}
+	defer lock.Unlock(c.ctx)
+	for {
+		if err := c.debitThenPay(c.OrderID); err == nil || errors.Is(err, shop.ErrNoFunds) {
+			return err
+		}
+	}
+}
+
 func (c checkout) paysFirst() error {
 	if err := c.pay(c.OrderID); err != nil {
 		return err
@@ -167,6 +215,7 @@ func (c checkout) locksForAnHour() error {
 // The starter and the answer of the exercise are tested with those of all exercises.
 func TestPaymentAnswers(t *testing.T) {
 	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid, and %d debited", "41", 60, 120, 60)
+	refusedButPaid := i18n.Sprintf("order %s was refused for lack of funds, but paid", "43")
 	unpaid := func(order string) string { return i18n.Sprintf("order %s was confirmed, but had not been paid", order) }
 	unequal := func(paid, debited int) string { return i18n.Sprintf("%d was paid, but %d debited", paid, debited) }
 	for _, c := range []struct {
@@ -181,6 +230,9 @@ func TestPaymentAnswers(t *testing.T) {
 		{"known means paid", checkout.knownMeansPaid, "failed-call", unpaid("41")},
 		{"refunds", checkout.refunds, "gives-up", unequal(60, 0)},
 		{"undoes a failed commit", checkout.undoesAFailedCommit, "click-fault", unequal(60, 0)},
+		{"stores a refused order", checkout.storesARefusedOrder, "in-turn", refusedButPaid},
+		{"repeats its commit", checkout.repeatsItsCommit, "two-fault", unequal(120, 60)},
+		{"relies on the first click", checkout.reliesOnTheFirstClick, "click-crash", unpaid("41")},
 		{"ignores the commit", checkout.ignoresTheCommit, "failed-call", unequal(60, 0)},
 		{"a new key", func(c checkout) error { return c.debitThenPay(rand.Text()) }, "same-order", paidTwice},
 		{"no key", func(c checkout) error { return c.debitThenPay("") }, "same-order", paidTwice},
@@ -189,7 +241,7 @@ func TestPaymentAnswers(t *testing.T) {
 		{"refuses after an error", checkout.refusesAfterAnError, "failed-call", unequal(0, 60)},
 		{"always refuses", func(checkout) error { return shop.ErrNoFunds }, "same-order",
 			i18n.Sprintf("order %s was refused, although the balance is %d", "41", 150)},
-		{"pays first", checkout.paysFirst, "in-turn", i18n.Sprintf("order %s was refused for lack of funds, but paid", "43")},
+		{"pays first", checkout.paysFirst, "in-turn", refusedButPaid},
 		{"locks for an hour", checkout.locksForAnHour, "crash", shop.ErrBusy.Error()},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -38,13 +38,13 @@ type Exercise struct {
 type Application struct {
 	Function   string                  // that the reader corrects: "Pay"
 	Parameters string                  // of that function, for a reader: "context.Context, *redis.Client"
-	Accepts    func(function any) bool // see HasType
+	Accepts    func(function any) bool // see hasType
 	Situations []Situation             // each has Run
 	Untried    string                  // a sentence on what the situations leave out; i18n.Lookup translates it
 }
 
-// HasType reports whether a function has the type F, which must be an alias.
-func HasType[F any](function any) bool {
+// hasType reports whether a function has the type F, which must be an alias.
+func hasType[F any](function any) bool {
 	_, ok := function.(F)
 	return ok
 }

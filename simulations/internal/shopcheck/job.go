@@ -31,7 +31,7 @@ func scheduledJob() *Application {
 	together := timed(2*reportDeadline, 0)
 	together.Preemptions = 2
 	return &Application{
-		Function: "RunJob", Parameters: "context.Context, *redis.Client, shop.Reports, string", Accepts: HasType[Job],
+		Function: "RunJob", Parameters: "context.Context, *redis.Client, shop.Reports, string", Accepts: hasType[Job],
 		Untried: i18n.Mark("Not tried: a pause, a failover of Redis, and a fault during a slow report."),
 		Situations: []Situation{{
 			Name: "clocks", Title: i18n.Mark("3 instances whose clocks differ"),

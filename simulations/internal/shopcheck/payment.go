@@ -20,7 +20,7 @@ func payment() *Application {
 	const failedCall, crash = faults.KindFailedCall, appcheck.Crash
 	one := checkouts{funds: 100, orders: [][]string{{"41"}}}
 	again := checkouts{funds: 150, orders: [][]string{{"41", "41"}}}
-	inTurn := checkouts{funds: 150, orders: [][]string{{"41", "42", "43", "42"}}}
+	inTurn := checkouts{funds: 150, orders: [][]string{{"41", "42", "43", "42", "43"}}}
 	click := checkouts{funds: 100, orders: [][]string{{"41"}, {"41"}}}
 	two := checkouts{funds: 100, orders: [][]string{{"41"}, {"42"}}}
 	givesUp := checkouts{funds: 100, orders: one.orders, givesUp: true}
@@ -30,10 +30,12 @@ func payment() *Application {
 	within := func(kinds appcheck.Kinds) appcheck.Bounds { return timed(15*time.Minute, kinds) }
 	overlap, twoFaults := within(0), within(failedCall|crash)
 	overlap.Preemptions, twoFaults.Faults = 2, 2
+	crashInOverlap := within(crash)
+	crashInOverlap.Preemptions = 1
 	return &Application{
 		Function: "Checkout", Parameters: "context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment",
-		Accepts: HasType[Checkout],
-		Untried: i18n.Mark("Not tried: a pause beyond the lease, a failover of Redis, and a provider that declines a payment or forgets a key."),
+		Accepts: hasType[Checkout],
+		Untried: i18n.Mark("Not tried: a pause beyond the lease, a failover of Redis, an error of Redis or a second fault while requests overlap, and a provider that declines a payment or forgets a key."),
 		Situations: []Situation{
 			again.situation("same-order", i18n.Mark("the same order twice in turn"), within(0)),
 			inTurn.situation("in-turn", i18n.Mark("3 orders in turn, and money for 2"), within(0)),
@@ -44,6 +46,8 @@ func payment() *Application {
 			click.situation("double-click", i18n.Mark("the same order twice at once"), overlap),
 			two.situation("two-orders", i18n.Mark("2 orders at once, and money for 1"), overlap),
 			lastClick.situation("click-fault", i18n.Mark("a double click, a failure, and no retry"), within(failedCall)),
+			click.situation("click-crash", i18n.Mark("a double click, and a crash"), crashInOverlap),
+			two.situation("two-fault", i18n.Mark("2 orders at once, and a fault"), within(failedCall|crash)),
 		},
 	}
 }

@@ -86,13 +86,13 @@ func (c *customer) record(r *paymentRequest, err error) bool {
 	return true
 }
 
-// damage is Books.Damage, and also checks the answers.
+// damage is books.damage, and also checks the answers.
 func (c *customer) damage(funds int, needsAnswers bool) string {
 	if len(c.unpaid) > 0 {
 		return i18n.Sprintf("order %s was confirmed, but had not been paid", c.unpaid[0])
 	}
 	settled := !slices.ContainsFunc(c.requests, func(r *paymentRequest) bool { return !r.answered })
-	damage := Books{Funds: funds, Balance: c.wallet.balance, Paid: c.provider.paid, Refused: c.refused, Settled: settled}.Damage()
+	damage := books{funds: funds, balance: c.wallet.balance, paid: c.provider.paid, refused: c.refused, settled: settled}.damage()
 	if damage == "" && needsAnswers && len(c.abandoned) > 0 {
 		r := c.abandoned[0]
 		return i18n.Sprintf("order %s never gets an answer; its last error is %s", r.order, strconv.Quote(r.lastError))
