@@ -115,6 +115,7 @@ func (tx *walletTx) end(commit bool) int {
 // walletWrite is a statement that changes a row if its condition is met.
 type walletWrite struct {
 	description, row string
+	inserts          bool // an INSERT waits for its row even if that exists, because the owner may be deleting it
 	condition        func() bool
 	apply            func()
 }
@@ -147,11 +148,12 @@ func (tx *walletTx) try(write walletWrite) (ok bool, blocker *walletTx) {
 	w := tx.wallet
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if !write.condition() {
-		return false, nil
-	}
-	if owner := w.locks[write.row]; owner != nil && owner != tx {
+	met, owner := write.condition(), w.locks[write.row]
+	if owner != nil && owner != tx && (met || write.inserts) {
 		return false, owner
+	}
+	if !met {
+		return false, nil
 	}
 	w.locks[write.row], tx.wrote = tx, true
 	write.apply()
@@ -174,7 +176,10 @@ func (tx *walletTx) setOrder(ctx context.Context, description, id string, stored
 		}
 		return current != stored
 	}
-	return tx.execute(ctx, walletWrite{description, "order " + id, differs, func() { tx.orders[id] = stored }})
+	return tx.execute(ctx, walletWrite{
+		description: description, row: "order " + id, inserts: stored,
+		condition: differs, apply: func() { tx.orders[id] = stored },
+	})
 }
 
 func (tx *walletTx) Debit(ctx context.Context, amount int) error {
@@ -187,7 +192,7 @@ func (tx *walletTx) Credit(ctx context.Context, amount int) error {
 
 func (tx *walletTx) addToBalance(ctx context.Context, description string, amount int) error {
 	covered := func() bool { return tx.wallet.balance+tx.change+amount >= 0 }
-	ok, err := tx.execute(ctx, walletWrite{description, "balance", covered, func() { tx.change += amount }})
+	ok, err := tx.execute(ctx, walletWrite{description: description, row: "balance", condition: covered, apply: func() { tx.change += amount }})
 	if err == nil && !ok {
 		return shop.ErrNoFunds
 	}

@@ -143,6 +143,14 @@ func refund(t *testing.T, desk *cashDesk) {
 		return tx.Credit(ctx, price)
 	}))
 	desk.require(100+price, map[string]int{})
+
+	// As in the model, a new request waits for a refund that is not committed yet.
+	pgtest.Exec(t, desk.db, addOrder, walletID, "41")
+	removal, request := begin(t, desk.db, "DELETE FROM orders"), desk.start("41")
+	pgtest.Await(t, desk.db, 1, pgtest.Blocked, "checkout")
+	require.NoError(t, removal.Commit())
+	require.Equal(t, exitPaid, request.wait())
+	desk.require(100, map[string]int{"41": price})
 }
 
 // withCheckout calls test in a program that has the exercise's file with this suffix. In a process of cashDesk.start, it
