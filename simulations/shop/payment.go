@@ -5,9 +5,9 @@ import (
 	"errors"
 )
 
-// Payment is a request to pay an order.
+// Payment is a request to pay an order. A repeated request has the same ID and the same amount.
 type Payment struct {
-	OrderID string // stays the same if the client repeats the request
+	OrderID string // unique among the orders of all customers
 	Amount  int
 }
 

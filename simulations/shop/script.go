@@ -46,7 +46,7 @@ return 1`)
 
 // SellWithScript keeps the stock in Redis, and needs no lock. The script records the ID of the order, so go-redis can
 // send it again. But no transaction spans the stock and the ticket: the handler is correct while Redis loses no write,
-// and no crash or error comes between the two.
+// no crash or error comes between the two, and no two calls have the same ID.
 func SellWithScript(ctx context.Context, client *redis.Client, db DB, order Order) error {
 	id := cmp.Or(order.ID, rand.Text()) // orders without an ID must not count as one
 	reserved, err := reserve.Run(ctx, client, []string{StockKey, ordersKey}, id).Bool()
