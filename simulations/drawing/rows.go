@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/trace"
 )
@@ -23,7 +24,13 @@ func Rows(tr trace.Trace, columns int) string {
 }
 
 func rowSteps(tr trace.Trace) []Step {
-	return stepsWith(tr, wording{actionWithArguments, explainedResult})
+	steps := stepsWith(tr, wording{actionWithArguments, explainedResult})
+	for i, step := range steps {
+		if step.Group.Times > 0 { // a row has more room than a lane
+			steps[i].Action = i18n.Sprintf("(the last %d steps repeat %d more times)", step.Group.Steps, step.Group.Times)
+		}
+	}
+	return steps
 }
 
 func drawRows(steps []Step, columns int) string {

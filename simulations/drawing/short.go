@@ -2,6 +2,7 @@ package drawing
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -12,16 +13,17 @@ import (
 // ShortLanes is Lanes in at most that many lines. It keeps the last step, and the one that this conflicts with, even if
 // they need more.
 func ShortLanes(tr trace.Trace, lines int) string {
-	return shortTimeline(Steps(tr), lines, lanesOf(tr).draw)
+	return shortTimeline(Steps(tr), lines, nil, lanesOf(tr).draw)
 }
 
-// ShortRows is Rows in at most that many lines. It keeps the last step in any case.
-func ShortRows(tr trace.Trace, columns, lines int) string {
-	return shortTimeline(rowSteps(tr), lines, func(steps []Step) string { return drawRows(steps, columns) })
+// ShortRows is Rows in at most that many lines. It keeps the last step in any case, and then those that are decisive.
+// That function can be nil.
+func ShortRows(tr trace.Trace, columns, lines int, decisive func(trace.Event) bool) string {
+	return shortTimeline(rowSteps(tr), lines, decisive, func(steps []Step) string { return drawRows(steps, columns) })
 }
 
 // shortTimeline draws the steps that explain most, and of equal ones the later.
-func shortTimeline(steps []Step, lines int, draw func([]Step) string) string {
+func shortTimeline(steps []Step, lines int, decisive func(trace.Event) bool, draw func([]Step) string) string {
 	fits := func(text string) bool { return strings.Count(text, "\n") <= lines }
 	if whole := draw(steps); fits(whole) || len(steps) == 0 {
 		return whole
@@ -40,7 +42,13 @@ func shortTimeline(steps []Step, lines int, draw func([]Step) string) string {
 			others = append(others, i)
 		}
 	}
-	slices.SortStableFunc(others, func(a, b int) int { return cmp.Compare(weight(steps, b), weight(steps, a)) })
+	rank := func(i int) int {
+		if decisive != nil && decisive(steps[i].Event) {
+			return math.MaxInt
+		}
+		return weight(steps, i)
+	}
+	slices.SortStableFunc(others, func(a, b int) int { return cmp.Compare(rank(b), rank(a)) })
 	for _, i := range others[:min(maxRows, len(others))] {
 		more := slices.Clone(kept)
 		more[i] = true

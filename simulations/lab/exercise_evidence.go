@@ -9,12 +9,14 @@ import (
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/workshop"
 )
 
 // outcome shows the run that decides, or says why there is none.
-func outcome(kind exerciseKind, j userlock.Judged, colours markdown.Colours) []part {
+func outcome(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) []part {
 	switch {
 	case j.Compiler != "":
 		return []part{beginning(evidence, 2, foldLines(markdown.Width-2, j.Compiler))}
@@ -23,7 +25,7 @@ func outcome(kind exerciseKind, j userlock.Judged, colours markdown.Colours) []p
 	case j.Reason != "":
 		return []part{noResult(j.Reason)}
 	case j.Crash == "":
-		return kind.run(j.Last(), colours)
+		return kindOf(e).run(e, j.Last(), colours)
 	}
 	sentence, fatal := j.CrashParts()
 	parts := []part{beginning(evidence, 3, paragraphs(sentence))}
@@ -52,7 +54,7 @@ func printed(kind exerciseKind, j userlock.Judged) part {
 const printedLines = 10
 
 // violation shows the run of a lock, and the rule or the promise that it breaks.
-func violation(f userlock.Finding, colours markdown.Colours) []part {
+func violation(_ workshop.Exercise, f userlock.Finding, colours markdown.Colours) []part {
 	switch {
 	case f.Rule != "":
 		parts := []part{beginning(essential, 2, paragraphs(i18n.Sprintf("The rule: %s", f.Rule))), lockRun(f, colours), transcript(f.Transcript)}
@@ -83,14 +85,18 @@ func lockRun(f userlock.Finding, colours markdown.Colours) part {
 }
 
 // sales shows the run of a situation, or says why there is none.
-func sales(f userlock.Finding, colours markdown.Colours) []part {
+func sales(e workshop.Exercise, f userlock.Finding, colours markdown.Colours) []part {
 	if f.Reason != "" {
 		return []part{noResult(f.Reason)}
 	}
 	if f.Run == nil {
 		return nil
 	}
-	draw := func(lines int) string { return drawing.ShortRows(f.Trace, shopcheck.Columns, lines) }
+	var decisive func(trace.Event) bool
+	if shop, _ := shopcheck.ExerciseIn(e.Folder); shop.Own != nil {
+		decisive = shop.Own.Decisive
+	}
+	draw := func(lines int) string { return drawing.ShortRows(f.Trace, shopcheck.Columns, lines, decisive) }
 	return []part{timeline(draw, f.Run.Violation.Text, colours)}
 }
 

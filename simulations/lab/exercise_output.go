@@ -79,7 +79,7 @@ func (l *Lab) resultParts(r exerciseView, colours markdown.Colours) []part {
 	e, j, kind := r.Exercise, r.Judged, kindOf(r.Exercise)
 	parts := []part{r.checks(colours), beginning(essential, 3, paragraphs(j.Advice))}
 	if r.onlyRun || !j.Done() {
-		parts = append(append(parts, outcome(kind, j, colours)...), printed(kind, j))
+		parts = append(append(parts, outcome(e, j, colours)...), printed(kind, j))
 	}
 	if r.onlyRun || j.Compiler != "" {
 		return parts
@@ -175,10 +175,14 @@ func (r exerciseView) commands(complete bool) string {
 }
 
 // again names the command that repeats the check. A schedule that is too long for one line appears only in a whole result.
+// For a handler, the name of its situation then leads to the same run.
 func (r exerciseView) again() string {
 	line := func(command string) string { return commands.Fold(markdown.Width-4, i18n.Text("Again:  "), command) }
 	replay := line(commands.Make("exercise", fmt.Sprint(r.Number), r.Last().Replay()))
 	if r.lines != allLines && (height(replay) > 0 || drawing.Width(replay) > markdown.Width-2) {
+		if r.IsHandler() {
+			return line(commands.Make("exercise", fmt.Sprint(r.Number), r.Last().Step))
+		}
 		return line(exerciseCommand(r.Exercise))
 	}
 	return replay

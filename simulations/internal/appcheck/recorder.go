@@ -18,6 +18,8 @@ type recorder struct {
 	labels labels
 	trace  trace.Trace
 	lines  fingerprint // of the stacks of all events
+
+	afterCrash trace.Trace // notes of a process whose crash is not recorded yet
 }
 
 func newRecorder(x *execution) *recorder {
@@ -56,6 +58,21 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 		}
 	}
 	r.trace = append(r.trace, e)
+	if e.Kind == trace.Crashed {
+		r.trace, r.afterCrash = append(r.trace, r.afterCrash...), nil
+	}
+}
+
+// note records the line of Note. The fakes learn of a crash before the trace does, so their notes wait for it.
+func (r *recorder) note(p *sim.Process, text string) {
+	e := trace.Event{At: r.x.runtime.Now(), Kind: trace.Stepped, Actor: p.Name, Call: text}
+	switch {
+	case r.x.phase.Load() != running:
+	case p.Dead():
+		r.afterCrash = append(r.afterCrash, e)
+	default:
+		r.Record(p, e)
+	}
 }
 
 // maxDetailed limits the events for which all goroutines are dumped.

@@ -41,6 +41,8 @@ type Application struct {
 	Accepts    func(function any) bool // see hasType
 	Situations []Situation             // each has Run
 	Untried    string                  // a sentence on what the situations leave out; i18n.Lookup translates it
+
+	Decisive func(trace.Event) bool // the steps that a shortened timeline keeps first; nil: there are none
 }
 
 // hasType reports whether a function has the type F, which must be an alias.

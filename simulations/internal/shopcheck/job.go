@@ -32,7 +32,8 @@ func scheduledJob() *Application {
 	together.Preemptions = 2
 	return &Application{
 		Function: "RunJob", Parameters: "context.Context, *redis.Client, shop.Reports, string", Accepts: hasType[Job],
-		Untried: i18n.Mark("Not tried: a pause, a failover of Redis, and a fault during a slow report."),
+		Untried:  i18n.Mark("Not tried: a pause, a failover of Redis, a second fault, a fault during a slow report, and an outage of MarkDone or of more than a minute."),
+		Decisive: changesReport,
 		Situations: []Situation{{
 			Name: "clocks", Title: i18n.Mark("3 instances whose clocks differ"),
 			Run: instances{lags: three, work: time.Second}.run, Bounds: timed(2*reportDeadline, 0),
@@ -52,6 +53,12 @@ func scheduledJob() *Application {
 			Name: "redis-error", Title: i18n.Mark("a request or a reply of Redis is lost"),
 			Run: usual.run, Bounds: timed(2*reportDeadline, appcheck.LostRequest|appcheck.LostReply),
 		}, {
+			Name: "send-outage", Title: i18n.Mark("Send fails for a minute"),
+			Run: instances{lags: two, work: time.Second, watch: oneMoreCall, sendDown: callOutage}.run, Bounds: timed(2*reportDeadline, 0),
+		}, {
+			Name: "read-outage", Title: i18n.Mark("IsDone fails for a minute"),
+			Run: instances{lags: two, work: time.Second, watch: oneMoreCall, isDoneDown: callOutage}.run, Bounds: timed(2*reportDeadline, 0),
+		}, {
 			Name: "next-hour", Title: i18n.Mark("the next hour begins"),
 			Run: instances{lags: two, work: time.Second, firstMinute: 59}.run, Bounds: timed(2*reportDeadline, 0),
 		}, {
@@ -67,6 +74,8 @@ type instances struct {
 	firstMinute int             // after 9:00, when the run begins; if it is not 0, the run includes the next hour
 	work        time.Duration   // of one report
 	watch       time.Duration   // for how long the calls continue after the last report was sent
+
+	sendDown, isDoneDown time.Duration // for how long each call fails
 }
 
 // periodAt returns the period of a minute of the run.
@@ -90,8 +99,11 @@ func (s instances) dueReports(begin time.Time) []dueReport {
 }
 
 func (s instances) run(run *appcheck.Run, start func(process int) any) {
-	reports := &reportsModel{work: s.work, byPeriod: map[string]reportState{}}
 	begin := time.Now()
+	reports := &reportsModel{
+		work: s.work, byPeriod: map[string]reportState{},
+		sendDownUntil: begin.Add(s.sendDown), isDoneDownUntil: begin.Add(s.isDoneDown),
+	}
 	due := s.dueReports(begin)
 	isOpen := func(r dueReport) bool { return s.isOpen(r, reports.state(r.period)) }
 	for i, lag := range s.lags {
@@ -122,12 +134,13 @@ func (s instances) isOpen(r dueReport, state reportState) bool {
 	if state.firstSent.IsZero() {
 		return time.Now().Before(r.deadline)
 	}
-	return state.starts < tooMany && time.Since(state.firstSent) < s.watch
+	return state.starts < tooMany+state.failures && time.Since(state.firstSent) < s.watch
 }
 
 // damage says what is wrong with a report; "": nothing. Each fault excuses one more start, because no job can know
 // whether an interrupted report was sent.
 func (r dueReport) damage(state reportState, faults int) string {
+	faults += state.failures
 	switch {
 	case state.starts > 1 && faults == 0:
 		return i18n.Sprintf("the report %s was started %d times, without any fault", r.period, state.starts)

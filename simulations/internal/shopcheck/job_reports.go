@@ -8,11 +8,14 @@ import (
 
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 // reportsModel is the shop.Reports that all instances share.
 type reportsModel struct {
 	work time.Duration // of one report
+
+	sendDownUntil, isDoneDownUntil time.Time // until then, each call fails without effect
 
 	mu       sync.Mutex // not held during a step
 	byPeriod map[string]reportState
@@ -21,6 +24,7 @@ type reportsModel struct {
 // reportState is what has happened to the report of one period.
 type reportState struct {
 	starts    int
+	failures  int       // calls that have failed in an outage
 	firstSent time.Time // zero: not sent
 	done      bool      // the database has its record
 }
@@ -39,6 +43,15 @@ func (r *reportsModel) update(period string, change func(*reportState)) {
 	r.byPeriod[period] = state
 }
 
+// fail is a call during an outage.
+func (r *reportsModel) fail(ctx context.Context, period, description string) error {
+	r.update(period, func(s *reportState) { s.failures++ })
+	return unanswered(ctx, description)
+}
+
+// changesReport reports whether an event is the start, the sending or the record of a report: only these have no result.
+func changesReport(e trace.Event) bool { return e.Kind == trace.Stepped && e.Command.Reply.Text == "" }
+
 func (r *reportsModel) Send(ctx context.Context, period string) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -52,7 +65,11 @@ func (r *reportsModel) Send(ctx context.Context, period string) error {
 			return ctx.Err()
 		}
 	}
-	return appcheck.Call(ctx, i18n.Text("send the report"), func() error {
+	description := i18n.Text("send the report")
+	if time.Now().Before(r.sendDownUntil) {
+		return r.fail(ctx, period, description)
+	}
+	return appcheck.Call(ctx, description, func() error {
 		r.update(period, func(s *reportState) {
 			if s.firstSent.IsZero() {
 				s.firstSent = time.Now()
@@ -66,7 +83,11 @@ func (r *reportsModel) IsDone(ctx context.Context, period string) (bool, error) 
 	if err := ctx.Err(); err != nil {
 		return false, err
 	}
-	appcheck.Step(ctx, i18n.Sprintf("is %s done?", period))
+	description := i18n.Sprintf("is %s done?", period)
+	if time.Now().Before(r.isDoneDownUntil) {
+		return false, r.fail(ctx, period, description)
+	}
+	appcheck.Step(ctx, description)
 	done := r.state(period).done
 	appcheck.StepResult(ctx, strconv.FormatBool(done))
 	return done, nil

@@ -2,12 +2,15 @@ package shopcheck
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
 	lua "redislocklab/stage3_lua"
 	renewal "redislocklab/stage5_renewal"
@@ -37,6 +40,27 @@ func ignoringError(job Job) Job {
 	return func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
 		_ = job(ctx, client, reports, period)
 		return nil
+	}
+}
+
+// withRetry tries again after an error.
+func withRetry(job Job) Job {
+	return func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
+		if job(ctx, client, reports, period) == nil {
+			return nil
+		}
+		return job(ctx, client, reports, period)
+	}
+}
+
+// takingErrorFor runs the job unless the report is done. If IsDone fails, it assumes an answer.
+func takingErrorFor(assumed bool, job Job) Job {
+	return func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
+		done, err := reports.IsDone(ctx, period)
+		if done || err != nil && assumed {
+			return nil
+		}
+		return job(ctx, client, reports, period)
 	}
 }
 
@@ -93,6 +117,23 @@ func withLease(ttl time.Duration, unlock unlocking, job Job) Job {
 	}
 }
 
+func TestShortRunKeepsEveryStartOfAReport(t *testing.T) {
+	e, _ := ExerciseIn("simulations/shop/exercise16")
+	for name, job := range map[string]Job{
+		"slow":       withLease(10*time.Second, unlocks, unlessDone(inOrder(sendReport, markDone))),
+		"whole-hour": waitingForLock(recordedInRedis(func(period string) string { return period }, 10*time.Minute)),
+	} {
+		s, err := e.FindSituation(name)
+		require.NoError(t, err)
+		result, err := e.Check(t, Handler{Start: func(int) any { return job }}, s, "")
+		require.NoError(t, err)
+		start := i18n.Sprintf("start the report %s", "2026-03-01T09")
+		short := drawing.ShortRows(result.Trace, Columns, 14, e.Own.Decisive)
+		require.Greater(t, strings.Count(short, start), 1, short)
+		require.Equal(t, strings.Count(Timeline(result), start), strings.Count(short, start), short)
+	}
+}
+
 func TestJobAnswers(t *testing.T) {
 	const enough = 2 * time.Minute
 	sendAndMark := inOrder(sendReport, markDone)
@@ -106,6 +147,7 @@ func TestJobAnswers(t *testing.T) {
 		{"waits for the lock", "", waitingForLock(unlessDone(sendAndMark))},
 		{"has a long lease", "", withLease(enough, unlocks, unlessDone(sendAndMark))},
 		{"keeps its record in Redis", "", withLease(enough, neverUnlocks, recordedInRedis(byPeriod, 2*time.Hour))},
+		{"sends if IsDone fails", "", withLease(enough, unlocks, takingErrorFor(false, inOrder(withRetry(sendReport), markDone)))},
 
 		{"does nothing", "clocks", func(context.Context, *redis.Client, shop.Reports, string) error { return nil }},
 		{"has no lock", "together", unlessDone(sendAndMark)},
@@ -114,6 +156,8 @@ func TestJobAnswers(t *testing.T) {
 		{"keeps the lock for an hour", "crash", withLease(time.Hour, neverUnlocks, sendReport)},
 		{"marks first", "crash", waitingForLock(unlessDone(inOrder(markDone, sendReport)))},
 		{"ignores the error of Send", "failed-call", withLease(enough, unlocks, unlessDone(inOrder(ignoringError(sendReport), markDone)))},
+		{"marks after two tries", "send-outage", withLease(enough, unlocks, unlessDone(inOrder(ignoringError(withRetry(sendReport)), markDone)))},
+		{"marks if IsDone fails", "read-outage", withLease(enough, unlocks, inOrder(takingErrorFor(true, sendReport), markDone))},
 		{"has one record for all periods", "next-hour", withLease(enough, unlocks, recordedInRedis(oneKey, 0))},
 		{"keeps the lock for four minutes", "whole-hour", withLease(4*time.Minute, neverUnlocks, sendReport)},
 	} {

@@ -18,13 +18,17 @@ type Checkout = func(context.Context, *redis.Client, shop.Wallet, shop.Provider,
 
 func payment() *Application {
 	const failedCall, crash = faults.KindFailedCall, appcheck.Crash
+	const day = 24 * time.Hour // the task states it
 	one := checkouts{funds: 100, orders: [][]string{{"41"}}}
 	again := checkouts{funds: 150, orders: [][]string{{"41", "41"}}}
 	inTurn := checkouts{funds: 150, orders: [][]string{{"41", "42", "43", "42", "43"}}}
 	click := checkouts{funds: 100, orders: [][]string{{"41"}, {"41"}}}
 	two := checkouts{funds: 100, orders: [][]string{{"41"}, {"42"}}}
 	givesUp := checkouts{funds: 100, orders: one.orders, givesUp: true}
-	comesBack := checkouts{funds: 100, orders: one.orders, comesBack: true}
+	comesBack := checkouts{funds: 100, orders: one.orders, comesBack: afterRecovery}
+	down := checkouts{funds: 100, orders: one.orders, down: callOutage}
+	silent := checkouts{funds: 100, orders: one.orders, silent: callOutage, givesUp: true}
+	nextDay := checkouts{funds: 100, orders: one.orders, givesUp: true, comesBack: day}
 	lastClick := checkouts{funds: 100, orders: click.orders, givesUp: true}
 
 	within := func(kinds appcheck.Kinds) appcheck.Bounds { return timed(15*time.Minute, kinds) }
@@ -35,7 +39,7 @@ func payment() *Application {
 	return &Application{
 		Function: "Checkout", Parameters: "context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment",
 		Accepts: hasType[Checkout],
-		Untried: i18n.Mark("Not tried: a pause beyond the lease, a failover of Redis, an error of Redis or a second fault while requests overlap, and a provider that declines a payment or forgets a key."),
+		Untried: i18n.Mark("Not tried: a pause beyond the lease, a failover of Redis, an error of Redis or a second fault while requests overlap, a third fault, an outage of more than a minute, and a provider that declines a payment or forgets a key."),
 		Situations: []Situation{
 			again.situation("same-order", i18n.Mark("the same order twice in turn"), within(0)),
 			inTurn.situation("in-turn", i18n.Mark("3 orders in turn, and money for 2"), within(0)),
@@ -43,6 +47,9 @@ func payment() *Application {
 			givesUp.situation("gives-up", i18n.Mark("up to 2 faults, and the client gives up"), twoFaults),
 			comesBack.situation("crash", i18n.Mark("a crash, and the client comes back"), within(crash)),
 			one.situation("redis-error", i18n.Mark("a request or a reply of Redis is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
+			down.situation("outage", i18n.Mark("the provider is down for a minute"), within(0)),
+			silent.situation("no-replies", i18n.Mark("for a minute, Pay pays without a reply"), within(0)),
+			nextDay.situation("next-day", i18n.Mark("a fault, and a retry a day later"), timed(day+time.Hour, failedCall|crash)),
 			click.situation("double-click", i18n.Mark("the same order twice at once"), overlap),
 			two.situation("two-orders", i18n.Mark("2 orders at once, and money for 1"), overlap),
 			lastClick.situation("click-fault", i18n.Mark("a double click, a failure, and no retry"), within(failedCall)),
@@ -55,9 +62,11 @@ func payment() *Application {
 // checkouts says who pays what.
 type checkouts struct {
 	funds     int
-	orders    [][]string // each process handles its orders in turn
-	givesUp   bool       // the client never repeats a request
-	comesBack bool       // after a crash, it repeats its request at another process
+	orders    [][]string    // each process handles its orders in turn
+	givesUp   bool          // the client does not repeat a request at the same process
+	comesBack time.Duration // when it repeats its open requests at another process; 0: never
+
+	down, silent time.Duration // for how long the provider is so
 }
 
 func (c checkouts) situation(name, title string, bounds appcheck.Bounds) Situation {
@@ -66,8 +75,11 @@ func (c checkouts) situation(name, title string, bounds appcheck.Bounds) Situati
 
 func (c checkouts) run(run *appcheck.Run, start func(process int) any) {
 	customer := &customer{
-		wallet:   &wallet{balance: c.funds, orders: map[string]bool{}, locks: map[string]*walletTx{}},
-		provider: &provider{keys: map[string]bool{}, paid: map[string]int{}},
+		wallet: &wallet{balance: c.funds, orders: map[string]bool{}, locks: map[string]*walletTx{}},
+		provider: &provider{
+			downUntil: time.Now().Add(c.down), silentUntil: time.Now().Add(c.silent),
+			keys: map[string]bool{}, paid: map[string]int{},
+		},
 	}
 	process := func(i int, requests []*paymentRequest, waits ...time.Duration) {
 		checkout := start(i).(Checkout)
@@ -84,8 +96,8 @@ func (c checkouts) run(run *appcheck.Run, start func(process int) any) {
 	for i, orders := range c.orders {
 		process(i, customer.plan(orders), waits...)
 	}
-	if c.comesBack {
-		process(len(c.orders), customer.requests, afterRecovery, time.Second)
+	if c.comesBack > 0 {
+		process(len(c.orders), customer.requests, c.comesBack, time.Second)
 	}
 	run.Wait()
 	if damage := customer.damage(c.funds, !c.givesUp); damage != "" {

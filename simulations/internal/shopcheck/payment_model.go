@@ -19,23 +19,27 @@ func callWithTimeout(ctx context.Context, description string, effect, abort func
 		return nil
 	}, abort)
 	if err != nil {
-		select {
-		case <-time.After(time.Second):
-		case <-ctx.Done():
-		}
+		awaitTimeout(ctx)
 	}
 	return err
 }
 
 // provider is the model of shop.Provider.
 type provider struct {
+	downUntil   time.Time // until then, no call arrives
+	silentUntil time.Time // until then, each call has its effect, but no reply
+
 	mu   sync.Mutex // not held during a step
 	keys map[string]bool
 	paid map[string]int // by order
 }
 
 func (p *provider) Pay(ctx context.Context, payment shop.Payment, key string) error {
-	return callWithTimeout(ctx, i18n.Sprintf("pay order %s", payment.OrderID), func() {
+	description := i18n.Sprintf("pay order %s", payment.OrderID)
+	if time.Now().Before(p.downUntil) {
+		return unanswered(ctx, description)
+	}
+	err := callWithTimeout(ctx, description, func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		if key != "" && p.keys[key] {
@@ -46,6 +50,12 @@ func (p *provider) Pay(ctx context.Context, payment shop.Payment, key string) er
 		p.paid[payment.OrderID] += payment.Amount
 		appcheck.StepResult(ctx, i18n.Sprintf("paid %d", payment.Amount))
 	}, nil)
+	if err == nil && time.Now().Before(p.silentUntil) {
+		appcheck.Note(ctx, i18n.Text("the call fails, although it had its effect"))
+		awaitTimeout(ctx)
+		return errOutage
+	}
+	return err
 }
 
 func (p *provider) hasPaid(order string) bool {
@@ -75,7 +85,13 @@ type walletTx struct {
 func (w *wallet) Transaction(ctx context.Context, work func(shop.WalletTx) error) error {
 	tx := &walletTx{wallet: w, orders: map[string]bool{}}
 	tx.ended, tx.finish = context.WithCancel(context.Background())
-	rollBack, committing := func() { tx.end(false) }, false
+	rollBack := func() { // without being asked to
+		if tx.wrote && tx.ended.Err() == nil {
+			appcheck.Note(ctx, i18n.Text("the database rolls the transaction back"))
+		}
+		tx.end(false)
+	}
+	committing := false
 	abandon := func() {
 		if !committing { // otherwise Call ends the transaction, perhaps after it has returned
 			rollBack()
@@ -90,6 +106,7 @@ func (w *wallet) Transaction(ctx context.Context, work func(shop.WalletTx) error
 		return err
 	case err != nil:
 		appcheck.Step(ctx, i18n.Text("roll back"))
+		tx.end(false)
 		return err
 	}
 	committing = true
@@ -115,7 +132,8 @@ func (tx *walletTx) end(commit bool) int {
 // walletWrite is a statement that changes a row if its condition is met.
 type walletWrite struct {
 	description, row string
-	inserts          bool // an INSERT waits for its row even if that exists, because the owner may be deleting it
+	unmet            string // the result if the condition is not met
+	inserts          bool   // an INSERT waits for its row even if that exists, because the owner may be deleting it
 	condition        func() bool
 	apply            func()
 }
@@ -130,7 +148,7 @@ func (tx *walletTx) execute(ctx context.Context, write walletWrite) (ok bool, er
 		ok, blocker := tx.try(write)
 		if blocker == nil {
 			if !ok {
-				appcheck.StepResult(ctx, i18n.Text("rejected"))
+				appcheck.StepResult(ctx, write.unmet)
 			}
 			return ok, nil
 		}
@@ -161,14 +179,14 @@ func (tx *walletTx) try(write walletWrite) (ok bool, blocker *walletTx) {
 }
 
 func (tx *walletTx) AddOrder(ctx context.Context, id string) (bool, error) {
-	return tx.setOrder(ctx, i18n.Sprintf("add order %s", id), id, true)
+	return tx.setOrder(ctx, i18n.Sprintf("add order %s", id), i18n.Text("stored already"), id, true)
 }
 
 func (tx *walletTx) RemoveOrder(ctx context.Context, id string) (bool, error) {
-	return tx.setOrder(ctx, i18n.Sprintf("remove order %s", id), id, false)
+	return tx.setOrder(ctx, i18n.Sprintf("remove order %s", id), i18n.Text("not stored"), id, false)
 }
 
-func (tx *walletTx) setOrder(ctx context.Context, description, id string, stored bool) (changed bool, err error) {
+func (tx *walletTx) setOrder(ctx context.Context, description, unmet, id string, stored bool) (changed bool, err error) {
 	differs := func() bool {
 		current, written := tx.orders[id]
 		if !written {
@@ -177,7 +195,7 @@ func (tx *walletTx) setOrder(ctx context.Context, description, id string, stored
 		return current != stored
 	}
 	return tx.execute(ctx, walletWrite{
-		description: description, row: "order " + id, inserts: stored,
+		description: description, unmet: unmet, row: "order " + id, inserts: stored,
 		condition: differs, apply: func() { tx.orders[id] = stored },
 	})
 }
@@ -192,7 +210,10 @@ func (tx *walletTx) Credit(ctx context.Context, amount int) error {
 
 func (tx *walletTx) addToBalance(ctx context.Context, description string, amount int) error {
 	covered := func() bool { return tx.wallet.balance+tx.change+amount >= 0 }
-	ok, err := tx.execute(ctx, walletWrite{description: description, row: "balance", condition: covered, apply: func() { tx.change += amount }})
+	ok, err := tx.execute(ctx, walletWrite{
+		description: description, unmet: i18n.Text("not enough money"), row: "balance",
+		condition: covered, apply: func() { tx.change += amount },
+	})
 	if err == nil && !ok {
 		return shop.ErrNoFunds
 	}

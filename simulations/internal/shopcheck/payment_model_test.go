@@ -1,15 +1,41 @@
 package shopcheck
 
 import (
+	"context"
 	"errors"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
+	"redislocklab/simulations/trace"
 )
+
+func TestTimelineShowsARollbackThatTheHandlerHasNotAskedFor(t *testing.T) {
+	e, _ := ExerciseIn("simulations/shop/exercise15")
+	var paysFirst Checkout = func(ctx context.Context, _ *redis.Client, w shop.Wallet, p shop.Provider, payment shop.Payment) error {
+		return w.Transaction(ctx, func(tx shop.WalletTx) error {
+			added, err := tx.AddOrder(ctx, payment.OrderID)
+			if !added {
+				return err
+			}
+			return errors.Join(tx.Debit(ctx, payment.Amount), p.Pay(ctx, payment, ""))
+		})
+	}
+	for name, cause := range map[string]trace.Kind{"crash": trace.Crashed, "failed-call": trace.Lost} {
+		s, err := e.FindSituation(name)
+		require.NoError(t, err)
+		result, err := e.Check(t, Handler{Start: func(int) any { return paysFirst }}, s, "")
+		require.NoError(t, err)
+		i := slices.IndexFunc(result.Trace, func(e trace.Event) bool { return e.Kind == cause })
+		require.Equal(t, i18n.Text("the database rolls the transaction back"), result.Trace[i+1].Call, Timeline(result))
+	}
+}
 
 // As in PostgreSQL, the result of AddOrder depends on how the transaction that has changed the order ends.
 func TestAddOrderWaitsForAnOpenTransaction(t *testing.T) {

@@ -4,9 +4,11 @@
 // paid 120 and debited 60. The wallet and the provider are in simulations/shop/payment.go.
 //   - Pay an order at most once, and never without its debit.
 //   - Answer with nil if the order is paid, and with shop.ErrNoFunds if the balance is too low.
-//   - After any other error, or a crash, the client repeats the request, or gives up.
+//   - Any other error is not an answer. After it, or after a crash, the client gives up, or
+//     repeats the request, up to a day later.
 //   - Once every request has an answer, debited equals paid.
 //   - Payments, commits and commands to Redis can fail. Requests can overlap.
+//   - Every call to the provider can fail for a minute, with or without effect.
 //   - After a crash, answer again within a minute.
 package exercise
 

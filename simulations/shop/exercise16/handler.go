@@ -5,8 +5,9 @@
 // arrives again and again. shop.Reports is in simulations/shop/job.go.
 //   - Without a fault, start the report of each period exactly once.
 //   - A report can take up to 90 seconds.
-//   - An instance can crash, and a call or a command to Redis can fail. Send the report within
-//     five minutes anyway. Each fault may cause one more start.
+//   - An instance can crash, and a call or a command to Redis can fail. Send or IsDone can fail
+//     for a whole minute. Send the report within five minutes anyway. Each crash and each
+//     failure may cause one more start.
 package exercise
 
 import (
