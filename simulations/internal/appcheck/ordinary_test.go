@@ -106,7 +106,8 @@ func TestRareRunIsNotReliedOn(t *testing.T) {
 			runs++
 			sleeper := func(ctx context.Context, _ *redis.Client) {
 				Step(ctx, "begin")
-				time.Sleep(time.Duration(1 + rand.Intn(1)))
+				_ = rand.Int() // the code draws random numbers, but they decide nothing
+				time.Sleep(time.Nanosecond)
 				if runs == rareRun {
 					Step(ctx, "rare")
 				}

@@ -109,7 +109,7 @@ func TestAnythingCanHappenBeforeTheSecondAttempt(t *testing.T) {
 	increment := func(ctx context.Context, client *redis.Client, log func(any)) { log(client.Incr(ctx, "n").Val()) }
 	add := func(ctx context.Context, client *redis.Client, _ func(any)) { client.IncrBy(ctx, "n", 10) }
 	require.Contains(t, logsOf(t, within(0, faults.KindResend), add, func(ctx context.Context, client *redis.Client, log func(any)) {
-		log(client.GetSet(ctx, "n", 1).Val())
+		log(client.SetArgs(ctx, "n", 1, redis.SetArgs{Get: true}).Val())
 	}), "11")
 
 	const countIfFree = `if redis.call("set", "lock", 1, "px", 10000, "nx") then return redis.call("incr", "n") end return 0`
