@@ -30,6 +30,8 @@ const (
 	insists              // Unlock tries until Redis answers, without a pause
 	undoesAttempts       // it releases after an error
 	hiddenKey            // the judge does not know its key
+	pollsQuickly         // so that the run slows its commands down
+	keepsRecords         // it sends more commands after it has set the key
 
 	// These are bugs.
 	trustsHeldFlag
@@ -128,7 +130,11 @@ func (l *testLock) Lock(ctx context.Context, ttl time.Duration) error {
 	if l.has(ignoresTimeLimit) {
 		ctx = context.Background()
 	}
-	for start, lease := time.Now(), ttl; ctx.Err() == nil; time.Sleep(ttl / 16) {
+	pause := ttl / 16
+	if l.has(pollsQuickly) {
+		pause = ttl / 1000
+	}
+	for start, lease := time.Now(), ttl; ctx.Err() == nil; time.Sleep(pause) {
 		if l.has(leaseFromStartOfWait) {
 			lease = ttl - time.Since(start)
 		}
@@ -194,6 +200,9 @@ func (l *testLock) set(ctx context.Context, lease time.Duration) (bool, error) {
 	}
 	if ok && l.has(fences) && (l.fence == 0 || !l.has(cachesFence)) {
 		l.fence, err = l.client.Incr(ctx, l.key+":fence").Result()
+	}
+	for i := 0; ok && l.has(keepsRecords) && i < 4; i++ {
+		l.client.Incr(ctx, l.key+":uses")
 	}
 	return ok && err == nil, err
 }

@@ -38,6 +38,7 @@ type object struct {
 	locker  locks.Locker // nil until its first call
 	calls   chan func()  // each object has its own goroutine, which a lock may take for the holder
 	inCall  bool
+	slowed  bool // the run has delayed a command during its last call: see latency
 
 	acquisitions, unlocks int // only its goroutine uses these
 
@@ -124,7 +125,7 @@ func (r *run) begin(o *object, m method, timeLimit time.Duration) <-chan result 
 		if m != unlock {
 			o.name.callers[o.process], arguments = o, trace.Seconds(m.ttl())
 		}
-		o.used, o.inCall, o.undisturbed = true, true, false
+		o.used, o.inCall, o.slowed, o.undisturbed = true, true, false, false
 		r.observe(nil)
 		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s.%s(%s)", o.label, m, arguments)})
 	})

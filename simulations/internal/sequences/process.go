@@ -134,5 +134,8 @@ func (r *run) latency(ctx context.Context, p *process) time.Duration {
 		latency = 0
 	}
 	p.lastSent = time.Now().Add(latency)
+	for _, o := range r.all {
+		o.slowed = o.slowed || latency > 0 && o.inCall && o.process == p
+	}
 	return latency
 }

@@ -101,6 +101,8 @@ func (r *run) enter(o *object, offered terms, got result) {
 			o.until = got.at.Add(forever)
 		case again:
 			o.until = o.endAfterReentry(got.at)
+		case o.slowed: // its commands after the acquisition have used up a part of the lease
+			o.until = got.at.Add(offered.lease / 2)
 		default: // a lock may round its lease down to seconds
 			o.until = got.at.Add(offered.lease - min(time.Second, offered.lease/2))
 		}
@@ -121,14 +123,14 @@ func (r *run) enter(o *object, offered terms, got result) {
 // endAfterReentry returns until when a caller relies on a success that follows another one. The lock need not extend its
 // lease then, and the Unlock for this success may restore the earlier lease.
 func (o *object) endAfterReentry(success time.Time) time.Time {
-	soon, end := success.Add(2*gap), o.name.ends.Add(-gap)
-	switch {
-	case o.name.owner != o || end.Before(soon):
-		return soon
+	switch end := o.name.ends.Add(-gap); {
+	case o.name.owner != o || o.name.ends.IsZero():
+		return success.Add(3 * gap) // until the call of a witness has returned
 	case o.depth > 1 && o.until.Before(end):
 		return o.until
+	default:
+		return end
 	}
-	return end
 }
 
 // release takes a step that calls Unlock.

@@ -39,13 +39,14 @@ func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
 		promise  judge.Invariant
 		conflict trace.ConflictKind
 	}{
-		"held flag":            {[]trait{trustsHeldFlag}, "a1.try,wait,b1.try,a1.try", judge.Exclusion, trace.Overlap},
+		"held flag":            {[]trait{trustsHeldFlag}, "a1.try,wait,a1.try", judge.Exclusion, trace.Overlap},
 		"stale stop signal":    {[]trait{watchdog, staleStopSignal}, "a1.try,cut,a1.unlock,a1.try", judge.Exclusion, trace.Overlap},
 		"stop of package":      {[]trait{watchdog, stopOfPackage}, "a1.try,a3.try,a1.unlock", judge.Exclusion, trace.Overlap},
 		"the same, key hidden": {[]trait{watchdog, stopOfPackage, hiddenKey}, "a1.try,a3.try,a1.unlock", judge.Exclusion, trace.Overlap},
 		"first period":         {[]trait{watchdog, periodOfFirstTTL}, "a1.try-long,a1.unlock,a1.try", judge.Exclusion, trace.Overlap},
 		"inner Unlock":         {[]trait{watchdog, reentrant, innerUnlockStops}, "a1.try,a1.try,a1.unlock", judge.Exclusion, trace.Overlap},
 		"lease after a wait":   {[]trait{leaseFromStartOfWait}, "b1.try,a1.lock-late", judge.Exclusion, trace.Overlap},
+		"the same, polling":    {[]trait{leaseFromStartOfWait, pollsQuickly}, "b1.try,a1.lock-late", judge.Exclusion, trace.Overlap},
 		"old lease":            {[]trait{tells, keepsOldLease}, "a1.try-noreply,a1.try-long", judge.Told, trace.LossNotReported},
 		"token of process":     {[]trait{tokenOfProcess}, "a1.try,wait,a2.try,a1.unlock", judge.OwnerOnly, trace.KeyDeleted},
 		"cached fence":         {[]trait{fences, cachesFence}, "a1.try,a1.unlock,b1.try,a1.lock-late", judge.Fenced, trace.StaleWrite},
@@ -99,6 +100,22 @@ func TestCorrectLocksAreNotAccused(t *testing.T) {
 			require.Equal(t, bounds.Length, found.Length)
 		})
 	}
+}
+
+// The run slows down a lock that polls, so the commands after its acquisition use up a part of its lease.
+func TestALockIsNotBlamedForTheLatencyOfTheRun(t *testing.T) {
+	for _, traits := range [][]trait{{}, {hiddenKey}, {watchdog}, {tells, watchdog, fences}} {
+		found, err := sequences.Replay(t, subjectWith(append(traits, pollsQuickly, keepsRecords)...), upTo(2), "Seq:b1.try,a1.lock-late")
+		require.NoError(t, err)
+		require.Equal(t, verdict.Holds, found.Verdict, "%v\n%s", traits, found)
+	}
+}
+
+// A real caller retries with the same TTL, after its client has waited for the reply.
+func TestARetryMustGetAWholeLease(t *testing.T) {
+	found, err := sequences.Replay(t, subjectWith(keepsOldLease), upTo(3), "Seq:a1.try-noreply,almost,a1.try")
+	require.NoError(t, err)
+	found.Require(t, verdict.Broken, judge.Exclusion)
 }
 
 func TestTheWorstViolationIsReported(t *testing.T) {
