@@ -150,8 +150,10 @@ func (x *execution) admit(step string) bool {
 // step executes an enabled step. Then time passes for as long as no process can continue without it.
 func (x *execution) step(step string) {
 	x.schedule += step
-	before, now, interactions := x.lastProcess, x.view.Now, x.Interactions()
-	defer func() { x.local = ofProcess(step) && x.view.Now == now && x.Interactions() == interactions }()
+	before, now, interactions, expiries := x.lastProcess, x.view.Now, x.Interactions(), x.expiriesUsed
+	defer func() {
+		x.local = ofProcess(step) && x.view.Now == now && x.Interactions() == interactions && x.expiriesUsed == expiries
+	}()
 	switch process, nth, fault := schedule.ParseStep(step); {
 	case step == tick:
 		x.lastProcess = ""
@@ -162,6 +164,9 @@ func (x *execution) step(step string) {
 	default:
 		x.lastProcess = x.view.Actors[process].Name
 		x.take(process, nth, fault)
+		if x.orphanHasRenewed() {
+			x.expiriesUsed++
+		}
 	}
 	x.limitLength(before)
 	since := x.view.Now

@@ -54,6 +54,16 @@ func (x *execution) passTime() {
 	}
 }
 
+// orphanHasRenewed reports whether the step since the last view has extended the lease of an owner whose program has ended.
+// That counts as an expiry. Otherwise, time could pass for ever, and the run would not come to the check of no-orphan.
+func (x *execution) orphanHasRenewed() bool {
+	owner := x.view.Owner
+	if !x.bounds.UnlockOnce || owner == nil || owner.Calls || owner.Name != x.lastProcess {
+		return false
+	}
+	return x.View().LeaseEnd > x.view.LeaseEnd
+}
+
 // advance lets time pass until a lease or the time limit of a wait ends, for a minute at most, or, unless all
 // processes are slow, until another step is enabled or the wait for a reply ends. It returns false in these cases.
 func (x *execution) advance(slow bool) (expired bool) {

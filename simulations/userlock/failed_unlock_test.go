@@ -28,3 +28,13 @@ func TestWatchdogMustNotOutliveAFailedUnlock(t *testing.T) {
 	again.Schedule, again.Bounds.Actors = found.Replay(), 1
 	require.Equal(t, found.Sentence(), concludeWithoutRules(again).Last().Sentence())
 }
+
+// Time can pass between any two renewals of such a watchdog, but no call is endless.
+func TestWatchdogAfterAFailedUnlockBreaksOnlyNoOrphan(t *testing.T) {
+	for promise, want := range map[judge.Invariant]verdict.Verdict{judge.NoOrphan: verdict.Broken, judge.OwnerOnly: verdict.Holds} {
+		s := sessionFor(t, "watchdog; stops after the release", promise)
+		s.Bounds.Actors, s.Bounds.Expiries, s.Bounds.Faults = 1, 1, 1
+		s.examine()
+		s.explore(explorationOf(s.firstBounds())).Run.Require(t, want, promise)
+	}
+}
