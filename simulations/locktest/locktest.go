@@ -18,8 +18,8 @@ import (
 //
 // There is one subtest for each race, and one for each promise of the lock, in every interleaving of two processes with
 // one expiry and one fault. A lock promises more if it has the methods of locks.Waiter, locks.LossNotifier or
-// locks.Fencer. The first subtest that fails, which has the worst violation, prints the run and
-// the command that repeats it.
+// locks.Fencer. A violation in a short sequence of calls fails the subtest of its promise. The first subtest that fails,
+// which has the worst violation, prints the run and the command that repeats it.
 //
 // newLock should be a function of the lock's package, such as mylock.New. TestLock then builds that package
 // once for each process, as in reality. If newLock is a function literal or part of a test, all processes share the

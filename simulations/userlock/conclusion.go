@@ -26,7 +26,7 @@ type Conclusion struct {
 	Races        []Finding
 	ServerRaces  []Finding // on the server of REDIS_URL
 	Explorations []Finding // with all promises; after a violation, again without the broken one
-	Sequences    []Finding // of calls; likewise
+	Sequences    []Finding // of calls: the worst violation only
 	Rules        []Finding // of the contract
 	Violations   []Finding // the worst one for each promise in Broken
 

@@ -130,7 +130,7 @@ type Finding struct {
 	Lease     time.Duration     // that the lock sets for world.TTL; 0: that TTL
 	Rules     int               // checked
 	Schedules int               // executed, or sequences
-	Length    int               // all sequences of up to so many steps were tried
+	Length    int               // the search has completed the sequences of up to so many steps
 	Commands  int               // sent in the run
 	Checked   []judge.Invariant // promises that an exploration or the sequences have checked
 

@@ -108,7 +108,7 @@ func (c Conclusion) notTested() (sentences []string) {
 	case slices.Contains(c.Methods, "Lock") && !slices.Contains(c.Explorations[0].Checked, judge.BoundedWait) && !c.selected:
 		sentences = append(sentences, i18n.Text("Other interleavings of a process that waits."))
 	case c.Verdict == verdict.Holds:
-		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and longer sequences of calls."))
+		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and other sequences of calls."))
 	}
 	if _, untried := c.sequenceScope(); untried != "" {
 		sentences = append(sentences, untried)

@@ -22,7 +22,7 @@ func (s *session) sequenceBounds() sequences.Bounds {
 	return bounds
 }
 
-// sequencesStep tries every sequence of calls within the bounds.
+// sequencesStep tries sequences of calls within the bounds.
 func (s *session) sequencesStep(bounds sequences.Bounds) step {
 	return step{Finding{Step: i18n.Mark("sequences of calls"), Sequences: true, Checked: s.results.Promises}, func(f Finding) Finding {
 		const reportInterval = time.Second / 4 // a report is too slow for every sequence
@@ -81,7 +81,7 @@ func (c Conclusion) sequenceScope() (tested, notTested string) {
 		switch {
 		case f.OnServer || f.Verdict == verdict.Broken:
 		case f.Length > 0:
-			tested = i18n.Sprintf("Sequences of calls, of up to %d steps.", f.Length)
+			tested = i18n.Sprintf("Selected sequences of calls, of up to %d steps.", f.Length)
 		case f.Reason != "":
 			notTested = i18n.Sprintf("Sequences of calls: %s.", f.Reason)
 		default:

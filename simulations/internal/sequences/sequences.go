@@ -1,4 +1,4 @@
-// Package sequences tries every short sequence of calls on a lock, the shortest first. The calls do not overlap; package
+// Package sequences tries short sequences of calls on a lock, the shortest first. The calls do not overlap; package
 // explorer tries the interleavings.
 //
 // Start with Explore in this file. steps.go has the steps, and prune.go says which of them can follow a sequence.
