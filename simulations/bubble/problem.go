@@ -22,8 +22,8 @@ type Problem struct {
 	Goroutines int // that the lock started and left behind
 
 	// These say what has led to the problem, if the code that ran the bubble knows that.
-	Calls string      // in whole lines
-	Trace trace.Trace // up to a panic
+	Calls string       // in whole lines
+	Trace *trace.Trace // up to a panic; a pointer keeps Problem comparable
 }
 
 func (t *Problem) Error() string { return t.Text }

@@ -29,7 +29,8 @@ func Run(t *testing.T, subject locks.Subject, actors int, about []judge.Invarian
 		return nil
 	}
 	if problem != nil && problem.Cause.IsPanic() && w != nil { // nil: New has panicked
-		problem.Trace = w.Trace()
+		events := w.Trace()
+		problem.Trace = &events
 	}
 	return problem
 }

@@ -98,10 +98,11 @@ func OfProblem(problem *bubble.Problem) Report {
 		return Report{Verdict: NotJudged, Cause: problem.Cause, Reason: problem.Text}
 	}
 	violation := judge.Violation{Invariant: judge.Sound, Text: problem.Text}
-	return Report{
-		Verdict: Broken, Cause: problem.Cause, Violation: violation, Sentence: problem.Sentence,
-		Trace: withSources(problem.Trace), Calls: problem.Calls,
+	report := Report{Verdict: Broken, Cause: problem.Cause, Violation: violation, Sentence: problem.Sentence, Calls: problem.Calls}
+	if problem.Trace != nil {
+		report.Trace = withSources(*problem.Trace)
 	}
+	return report
 }
 
 // secondHalf explains why a lock can break no-orphan in a race, and keep it in every interleaving.

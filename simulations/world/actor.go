@@ -27,8 +27,7 @@ type Actor struct {
 	lateCommands int // sent after the time limit of the current wait
 	tokensSent   int // how many different ones
 
-	acquired bool         // at least once
-	calls    []loggedCall // see World.Calls
+	acquired bool // at least once
 }
 
 func newActor(w *World, subject locks.Subject) *Actor {

@@ -22,7 +22,7 @@ func (w *World) Calls() (lines string) {
 	defer w.callsMu.Unlock()
 	for _, a := range w.actors {
 		var calls []string
-		for _, call := range a.calls {
+		for _, call := range w.calls[a] {
 			if call.result == "" {
 				calls = append(calls, i18n.Sprintf("%s() has not returned", call.method))
 			} else {
@@ -41,13 +41,13 @@ func (w *World) Calls() (lines string) {
 
 // logCall makes a call of the lock, and logs it.
 func (a *Actor) logCall(method string, call func() (result string)) {
-	mu := &a.world.callsMu
+	mu, calls := &a.world.callsMu, a.world.calls
 	mu.Lock()
-	a.calls = append(a.calls, loggedCall{method: method})
+	calls[a] = append(calls[a], loggedCall{method: method})
 	mu.Unlock()
 	result := call()
 	mu.Lock()
-	a.calls[len(a.calls)-1].result = result
+	calls[a][len(calls[a])-1].result = result
 	mu.Unlock()
 }
 

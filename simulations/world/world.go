@@ -35,7 +35,9 @@ type World struct {
 	lockName string
 	start    time.Time
 	actors   []*Actor
-	callsMu  sync.Mutex // for Actor.calls
+
+	callsMu sync.Mutex
+	calls   map[*Actor][]loggedCall // see Calls
 
 	faultPlanned bool   // the scenario wants a fault at one command
 	failsFast    bool   // see FailFast
@@ -68,6 +70,7 @@ func New(t *testing.T, clock Clock, servers []Redis, subject locks.Subject, name
 		lockName: name,
 		start:    start,
 		tokens:   map[string]sentToken{},
+		calls:    map[*Actor][]loggedCall{},
 	}
 	var watched []judge.Redis
 	var connected []sim.Redis
