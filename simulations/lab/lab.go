@@ -116,8 +116,10 @@ func (l *Lab) Run(args []string, colours markdown.Colours) error {
 		return err
 	}
 	defer l.limitTime(command)()
+	named := nameArguments(command, values)
+	command.OwnScreen = command.OwnScreen || named.format == "json" // the prompt of a pager would be part of the object
 	l.prepareScreen(command)
-	err = run[command.Name](l, nameArguments(command, values))
+	err = run[command.Name](l, named)
 	if l.progressShown {
 		l.showProgress("")
 	}
