@@ -30,13 +30,19 @@ func rulesText(rules []userlock.Finding, all bool) string {
 	return text
 }
 
-// rulesNotKept counts the general rules that a lock that holds does not keep; "" if it keeps all.
-func rulesNotKept(rules []userlock.Finding) string {
-	general, _ := groupRules(rules)
-	if general.broken == 0 {
-		return ""
+// rulesNotKept names the general rules that a lock that holds does not keep; "" if it keeps all.
+func rulesNotKept(rules []userlock.Finding) (text string) {
+	shared := ""
+	for _, f := range rules {
+		switch {
+		case f.Convention || f.Verdict != verdict.Broken:
+		case f.SharesObject:
+			shared = paragraph(i18n.Text("Goroutines must not share a lock object. That is usual for a reentrant lock."))
+		default:
+			text += paragraph(i18n.Sprintf("The verdict does not depend on this rule, which the lock does not keep: %s", f.Rule))
+		}
 	}
-	return paragraph(i18n.Sprintf("General rules: %s, which does not affect the verdict.", general.counts()))
+	return shared + text
 }
 
 func groupRules(rules []userlock.Finding) (general, conventions ruleGroup) {

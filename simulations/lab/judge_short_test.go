@@ -31,11 +31,15 @@ func results() []userlock.Judged {
 	explored := userlock.Finding{Bounds: &explorer.Bounds{Actors: 2}, Checked: promises, Verdict: verdict.Holds, Schedules: 44}
 	sequences := userlock.Finding{Sequences: true, Checked: promises, Verdict: verdict.Holds, Schedules: 1200, Length: 4}
 	rule := userlock.Finding{RuleName: "two-names", Verdict: verdict.Broken, Rule: "A.", Message: "B", Asked: "contract/common.go:1"}
+	reentrant := userlock.Finding{RuleName: "a shared lock", SharesObject: true, Verdict: verdict.Broken, Rule: "C.", Message: "D", Asked: rule.Asked}
+	tooMany := userlock.Finding{Bounds: explored.Bounds, Checked: promises, Verdict: verdict.Stopped}
 	return []userlock.Judged{
 		with(holds, broken("overrun", judge.Exclusion, ""), explored, sequences, rule),
 		with(broken("crash-before-expire", judge.NoOrphan, ""), broken("misdelete", judge.OwnerOnly, ""), explored, rule),
 		with(broken("misdelete", judge.Sound, cause.DoesNotRelease), broken("handoff", judge.Sound, cause.DoesNotRelease), rule),
 		with(userlock.Finding{Race: "misdelete", Verdict: verdict.NotJudged, Cause: cause.MissingFeature, Reason: "HPEXPIRE?"}),
+		with(holds, explored, sequences, reentrant),
+		with(broken("crash-before-expire", judge.NoOrphan, ""), tooMany),
 	}
 }
 

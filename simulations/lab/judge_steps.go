@@ -20,6 +20,7 @@ func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text str
 		}
 		text += explorations(c) + sequencesText(c)
 	}
+	notKept := ""
 	switch {
 	case c.Rules == nil:
 	case slices.ContainsFunc(c.Races, func(f userlock.Finding) bool { return f.Verdict == verdict.NotJudged }):
@@ -27,12 +28,12 @@ func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text str
 	case show.steps || show.rules:
 		text += "\n" + rulesText(c.Rules, show.rules)
 	case c.Verdict == verdict.Holds:
-		text += rulesNotKept(c.Rules)
+		notKept = rulesNotKept(c.Rules)
 	}
 	if !show.steps {
 		text += paragraph(moreResults(c))
 	}
-	return text
+	return text + notKept
 }
 
 // moreResults refers to the tables. The verdict holds must not suggest that the lock holds in every race.
@@ -46,7 +47,7 @@ func moreResults(c userlock.Conclusion) string {
 	if c.Verdict != verdict.Holds || len(unpromised) == 0 {
 		return i18n.Text("SHOW=all shows the result of each race and rule.")
 	}
-	return i18n.Sprintf("In %d of the races, the lock makes no promise and does not hold. SHOW=all shows the result of each race and rule.", len(unpromised))
+	return i18n.Sprintf("The lock keeps the promises that were tested. They do not cover %d of the races, where it gives no protection. SHOW=all shows each race and rule.", len(unpromised))
 }
 
 // sequencesText has the result of the sequences of calls.

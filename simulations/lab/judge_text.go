@@ -131,9 +131,9 @@ func violationsText(lock userlock.Lock, c userlock.Conclusion, show detail) (tex
 	if len(shown) > 1 && !show.steps {
 		var others []string
 		for _, f := range shown[1:] {
-			others = append(others, fmt.Sprintf("%s (%s)", f.Invariant, f.Consequence().Word()))
+			others = append(others, i18n.Sprintf("%s (consequence: %s)", f.Invariant, f.Consequence().Word()))
 		}
-		text = paragraph(i18n.Sprintf("This is the worst violation. The lock also breaks %s.", strings.Join(others, ", ")))
+		text = paragraph(i18n.Sprintf("The worst violation follows. Other broken promises: %s.", strings.Join(others, ", ")))
 		shown = shown[:1]
 	}
 	for _, f := range slices.Backward(shown) {

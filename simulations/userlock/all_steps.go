@@ -96,6 +96,7 @@ func (s *session) ruleSteps() (steps []step) {
 		}
 		f := Finding{Step: "rule: " + rule.Name, RuleName: rule.Name, Convention: rule.Kind == contract.Convention}
 		f.InvalidArguments, f.OverlapsCalls = rule.PassesInvalidArguments(), rule.OverlapsCalls()
+		f.SharesObject = rule.Kind == contract.Shared
 		if rule.IsStressTest() {
 			steps = append(steps, step{f, skipStressTest})
 			continue

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/printable"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -94,7 +95,7 @@ func (c Conclusion) lastExploration() (last Finding) {
 }
 
 // worstViolations returns a violation for each broken promise, the worst first. Of two that are equally bad, it prefers
-// one that can be replayed, and then that of an exploration, which is the simplest run.
+// one that can be replayed, and then that of an exploration, unless a sequence is simpler.
 func (c Conclusion) worstViolations() (worst []Finding) {
 	all := slices.Concat(c.Explorations, c.Races, c.ServerRaces, c.Sequences)
 	if c.Crash != "" {
@@ -110,10 +111,36 @@ func (c Conclusion) worstViolations() (worst []Finding) {
 	slices.SortStableFunc(all, func(a, b Finding) int { return cmp.Or(compareSeverity(a, b), compareReplay(a, b)) })
 	for _, f := range all {
 		if !slices.ContainsFunc(worst, func(other Finding) bool { return other.Invariant == f.Invariant }) {
-			worst = append(worst, f)
+			worst = append(worst, simplest(f, all))
 		}
 	}
 	return worst
+}
+
+// simplest replaces the run of an exploration by an equally bad sequence with fewer acquisitions. The explorer lets every
+// process run, although one is enough to leave an orphan.
+func simplest(f Finding, violations []Finding) Finding {
+	if f.Bounds == nil || f.Invariant != judge.NoOrphan {
+		return f
+	}
+	for _, other := range violations {
+		if other.Sequences && compareSeverity(f, other) == 0 && other.acquisitions() < f.acquisitions() {
+			return other
+		}
+	}
+	return f
+}
+
+func (f Finding) acquisitions() (n int) {
+	if f.Run == nil {
+		return 0
+	}
+	for _, e := range f.Run.Trace {
+		if e.Kind == trace.Entered {
+			n++
+		}
+	}
+	return n
 }
 
 // asViolation tells the story of a rule that policy counts as a violation.

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -27,6 +28,34 @@ func TestWatchdogMustNotOutliveAFailedUnlock(t *testing.T) {
 	again := sessionFor(t, lock)
 	again.Schedule, again.Bounds.Actors = found.Replay(), 1
 	require.Equal(t, found.Sentence(), concludeWithoutRules(again).Last().Sentence())
+}
+
+func TestFailedUnlockIsExplainedByTheSimplestRun(t *testing.T) {
+	s := sessionFor(t, "watchdog; stops after the release; never stops after an error")
+	s.Length, s.Bounds.Actors, s.Bounds.Expiries, s.Bounds.Faults = 2, 1, 1, 1
+	s.examine()
+	explored := s.explore(explorationOf(s.firstBounds()))
+	s.judge(s.kind.sequenceSteps(), false)
+	sequence := s.results.Last()
+	for _, f := range []Finding{explored, sequence} {
+		require.True(t, f.renewsAfterFailedUnlock(), "%s %s: %s\n%s", f.Step, f.Verdict, f.Reason, f.Run)
+		require.NotEmpty(t, f.Remark())
+	}
+
+	shown := func() string {
+		return Judged{Findings: []Finding{explored, sequence}}.Conclude(s.Lock).Violations[0].Replay()
+	}
+	require.Equal(t, explored.Replay(), shown())
+	explored.Run.Trace = append(trace.Trace{{Kind: trace.Entered, Actor: "B"}}, explored.Run.Trace...)
+	require.Equal(t, sequence.Replay(), shown())
+}
+
+func TestKeyWithoutTTLIsNotBlamedOnAWatchdog(t *testing.T) {
+	run := trace.Trace{
+		{Kind: trace.Failed, Actor: "A", Call: "Unlock", Owner: "A"},
+		{Owner: "A", Conflict: trace.Conflict{Kind: trace.NeverExpires}},
+	}
+	require.Empty(t, Finding{Run: &verdict.Report{Trace: run}}.Remark())
 }
 
 // Time can pass between any two renewals of such a watchdog, but no call is endless.

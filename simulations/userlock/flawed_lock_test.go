@@ -208,9 +208,9 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 	return l.client.Eval(context.WithoutCancel(ctx), releaseScript, []string{l.key}, token).Err()
 }
 
-// releaseThenStop forgets the watchdog only if its second command fails.
+// releaseThenStop forgets the watchdog only if its second command fails, unless it "never stops after an error".
 func (l *flawedLock) releaseThenStop(ctx context.Context, token string, stop func()) error {
-	if err := l.client.Get(ctx, l.key).Err(); err != nil {
+	if err := l.client.Get(ctx, l.key).Err(); err != nil && !l.has("never stops after an error") {
 		stop()
 		return err
 	}

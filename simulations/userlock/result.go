@@ -126,6 +126,8 @@ type Finding struct {
 	InvalidArguments bool
 	// OverlapsCalls: the rule calls a lock object while another call on it runs.
 	OverlapsCalls bool
+	// SharesObject: the rule is about goroutines that share a lock object.
+	SharesObject bool
 
 	Lease     time.Duration     // that the lock sets for world.TTL; 0: that TTL
 	Rules     int               // checked
@@ -206,9 +208,13 @@ func (f Finding) Failure() string {
 	return strings.TrimSpace(f.Message)
 }
 
-// Remark explains a call of Unlock that may surprise: without an acquisition, or with the context of the wait, which looks
-// as if the simulator had ended it. It is "" for other runs.
+// Remark explains a call of Unlock that may surprise: one that fails and is not repeated, one without an acquisition, or one
+// with the context of the wait, which looks as if the simulator had ended it. It is "" for other runs.
 func (f Finding) Remark() string {
+	if f.renewsAfterFailedUnlock() {
+		return i18n.Text("Unlock has failed, and the watchdog goes on renewing the lock. " +
+			"Callers do not repeat Unlock, so it must stop the watchdog even if the release fails.")
+	}
 	if f.Cause == cause.PanicUnacquired && f.Rule == "" {
 		return i18n.Text("The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there.")
 	}

@@ -95,10 +95,15 @@ func (c Conclusion) notTested() (sentences []string) {
 	if c.Unseen != "" {
 		sentences = append(sentences, c.Unseen)
 	}
+	if c.Verdict == verdict.Holds && c.Renews != nil && !c.selected && !slices.Contains(c.Promises, judge.Told) {
+		sentences = append(sentences, i18n.Text("Whether the watchdog goes on after a failed renewal."))
+	}
 	if c.selected {
 		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}
 	switch untried := c.Untried(); {
+	case untried != "" && c.Verdict == verdict.Broken: // a longer run would not change the verdict
+		sentences = append(sentences, i18n.Text("Other interleavings."))
 	case untried != "":
 		sentences = append(sentences, i18n.Sprintf("Some interleavings: %s.", untried))
 	case c.RealTime != "":
