@@ -176,7 +176,7 @@ func TestExerciseProgress(t *testing.T) {
 	require.Regexp(t, `(?m)^  open  2  store an owner token  +does not compile$`, text)
 	require.Regexp(t, `(?m)^  open  3  compare and delete atomically  +gc-pause$`, text)
 	require.Contains(t, text, "Next: make exercise2\n")
-	require.Regexp(t, `(?m)^  open 11  one ticket per buyer  +double-click$`, text)
+	require.Regexp(t, `(?m)^  open 11  a double click buys two tickets  +double-click$`, text)
 	require.Equal(t, len(workshop.All()), strings.Count(text, "open")+strings.Count(text, "done"))
 }
 
