@@ -17,7 +17,7 @@ var generator struct {
 	users sync.RWMutex // a run with the fixed seed excludes all other runs
 
 	mu    sync.Mutex
-	twin  *rand.Rand // has the same state, unless somebody has drawn a number
+	twin  *rand.Rand // has the same state, unless a number was drawn
 	draws int        // how often that was noticed
 }
 

@@ -200,10 +200,10 @@ func (r *run) checkOverlap(o *object) {
 			r.violate(deleted)
 		}
 		if holder.context != nil {
-			untold := overlap
-			untold.promise, untold.conflict = judge.Told, trace.LossNotReported
-			untold.text = i18n.Sprintf("%s has acquired the lock, but the Context of %s has not ended", o.label, holder.label)
-			r.violate(untold)
+			unreported := overlap
+			unreported.promise, unreported.conflict = judge.Told, trace.LossNotReported
+			unreported.text = i18n.Sprintf("%s has acquired the lock, but the Context of %s has not ended", o.label, holder.label)
+			r.violate(unreported)
 		}
 		overlap.promise, overlap.conflict = judge.Exclusion, trace.Overlap
 		overlap.text = i18n.Sprintf("%s and %s are in the critical section at the same time", holder.label, o.label)
