@@ -187,25 +187,31 @@ func TestWaitingForAGoroutineBreaksNoAssertion(t *testing.T) {
 }
 
 func TestEffectOfAGoroutineIsNotBlamedOnTheWaiting(t *testing.T) {
-	for name, work := range map[string]func(ctx context.Context, client *redis.Client, damaged *bool){
-		"before a step": func(ctx context.Context, _ *redis.Client, damaged *bool) { *damaged = true; Step(ctx, "work") },
-		"after a step":  func(ctx context.Context, _ *redis.Client, damaged *bool) { Step(ctx, "work"); *damaged = true },
-		"error of a command that is not sent": func(ctx context.Context, client *redis.Client, damaged *bool) {
+	for name, work := range map[string]func(ctx context.Context, client *redis.Client, damaged *atomic.Bool){
+		"before a step": func(ctx context.Context, _ *redis.Client, damaged *atomic.Bool) {
+			damaged.Store(true)
+			Step(ctx, "work")
+		},
+		"after a step": func(ctx context.Context, _ *redis.Client, damaged *atomic.Bool) {
+			Step(ctx, "work")
+			damaged.Store(true)
+		},
+		"error of a command that is not sent": func(ctx context.Context, client *redis.Client, damaged *atomic.Bool) {
 			ctx, cancel := context.WithCancel(ctx)
 			cancel()
-			*damaged = client.Del(ctx, "key").Err() != nil
+			damaged.Store(client.Del(ctx, "key").Err() != nil)
 		},
 	} {
 		for rounds := 1; rounds <= 2; rounds++ {
 			result := explore(t, func(run *Run) {
-				damaged := false
+				var damaged atomic.Bool
 				processes(inBackground(func(ctx context.Context, client *redis.Client) {
 					for range rounds {
 						time.Sleep(10 * time.Millisecond)
 						work(ctx, client, &damaged)
 					}
 				}))(run)
-				if damaged {
+				if damaged.Load() {
 					run.Fail("damaged")
 				}
 			}, DefaultBounds())

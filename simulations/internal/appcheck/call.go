@@ -71,8 +71,12 @@ func (c *call) make(ctx context.Context) error {
 		c.delay()
 		return errCallFailed
 	}
+	began := time.Now()
 	err := c.takeEffect()
 	if fault == faults.CallWithEffect {
+		if time.Since(began) > 0 { // the turn of this goroutine is over, so it must not write the trace
+			p.x.refuse(i18n.Errorf(blockedEffect))
+		}
 		p.Record(trace.Event{Kind: trace.Stepped, Call: i18n.Text(failsAfterEffect)})
 		return errCallFailed
 	}

@@ -2,6 +2,7 @@ package appcheck
 
 import (
 	"context"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -117,12 +118,12 @@ func TestPollsDuringALongPauseReachNoLimitOfTheRun(t *testing.T) {
 	bounds := within(1, 0)
 	bounds.Preemptions = 1
 	result := explore(t, func(run *Run) {
-		written := false
+		var written atomic.Bool
 		pausedHolder(24*time.Hour, func(ctx context.Context, client *redis.Client) {
-			for time.Sleep(2 * time.Second); !written; time.Sleep(2 * time.Second) {
+			for time.Sleep(2 * time.Second); !written.Load(); time.Sleep(2 * time.Second) {
 				client.Get(ctx, "result")
 			}
-		}, func(time.Duration) bool { written = true; return false })(run)
+		}, func(time.Duration) bool { written.Store(true); return false })(run)
 	}, bounds)
 	require.Empty(t, result.Failure)
 	require.True(t, result.SkipsWakeUps)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	sqldriver "database/sql/driver"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -40,7 +41,7 @@ func (f fakeSQL) ExecContext(ctx context.Context, query string, _ []sqldriver.Na
 // transactions runs one transaction in each of two processes, and calls between after its first statement.
 func transactions(fake fakeSQL, timeout time.Duration, between func(run *Run, inside int)) Program {
 	return func(run *Run) {
-		db, inside := sql.OpenDB(fake), 0
+		db, inside := sql.OpenDB(fake), new(atomic.Int32)
 		defer db.Close()
 		transact := func(ctx context.Context, client *redis.Client) {
 			if timeout > 0 {
@@ -57,10 +58,9 @@ func transactions(fake fakeSQL, timeout time.Duration, between func(run *Run, in
 			if _, err := tx.ExecContext(ctx, "SELECT"); err != nil {
 				return
 			}
-			inside++
-			between(run, inside)
+			between(run, int(inside.Add(1)))
 			_, _ = tx.ExecContext(ctx, "UPDATE")
-			inside--
+			inside.Add(-1)
 			_ = tx.Commit()
 		}
 		processes(transact, transact)(run)
