@@ -108,6 +108,7 @@ func (s *Server) Carry(cmds []redis.Cmder, send func() error) (err error) {
 
 // Close stops the server, if it runs.
 func (s *Server) Close() {
+	s.forgetWaiters()
 	if !s.down {
 		s.Miniredis.Close()
 	}

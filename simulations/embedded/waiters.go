@@ -94,6 +94,16 @@ func (s *Server) dequeue(w *waiter) {
 	s.waiters.queue = slices.DeleteFunc(s.waiters.queue, func(other *waiter) bool { return other == w })
 }
 
+// forgetWaiters keeps a command that returns late from serving blocked clients on a server that is closing.
+func (s *Server) forgetWaiters() {
+	if s.waiters == nil {
+		return
+	}
+	s.waiters.mu.Lock()
+	defer s.waiters.mu.Unlock()
+	s.waiters.queue = nil
+}
+
 // serveWaiters gives the data that has arrived to the blocked clients.
 func (s *Server) serveWaiters() {
 	if s.waiters == nil {
