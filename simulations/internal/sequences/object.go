@@ -175,7 +175,12 @@ func (r *run) await(o *object, m method, done <-chan result) (got result) {
 	select {
 	case got = <-done:
 	case <-time.After(patience * max(r.longestLease, m.ttl())):
-		r.neverReturns(o, m)
+		synctest.Wait() // a timer of the lock can end at the same instant, and comes first in every run
+		select {
+		case got = <-done:
+		default:
+			r.neverReturns(o, m)
+		}
 	}
 	if !got.returned {
 		return got
