@@ -1,0 +1,5 @@
+//go:build !long
+
+package testlevel
+
+const hasLongTag = false
