@@ -1,6 +1,6 @@
-// Package commands lists what the lab can do. table.go has the table: add a command there, and its function
-// in package lab. The help, the rules in the Makefile (help.go) and the page simulations/docs/commands.md (reference.go)
-// are written from it.
+// Package commands lists what the lab can do. table.go has the table: add a command there, its function
+// in package lab, and its target in the Makefile. make docs writes simulations/docs/commands.md from the table, and
+// "go test ./simulations/commands -update" the files of make help.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package commands

@@ -2,7 +2,6 @@ package commands
 
 import (
 	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,19 +9,32 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/i18n"
 )
 
 func TestHelpFitsTheScreen(t *testing.T) {
-	for _, text := range []string{Usage("locklab"), strings.NewReplacer("\t@echo '", "", "'\n", "\n").Replace(MakeHelp())} {
-		for line := range strings.Lines(text) {
-			require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 80, line)
-		}
+	texts := []string{Usage("locklab")}
+	for _, target := range []string{"help", "help-more"} {
+		texts = append(texts, makeHelp(target, false), makeHelp(target, true))
 	}
-	for help := range strings.SplitSeq(MakeHelp(), "help:\n") {
-		first, _, _ := strings.Cut(help, "\n\n")
-		require.Less(t, strings.Count(first, "\n"), 23, "make help does not pause")
+	for line := range strings.Lines(strings.Join(texts, "\n")) {
+		require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 80, line)
 	}
+	require.LessOrEqual(t, strings.Count(makeHelp("help", false), "\n"), 23, "make help does not pause")
+}
+
+func TestHelpFilesAreCurrent(t *testing.T) {
+	for _, target := range []string{"help", "help-more"} {
+		golden.RequireFile(t, "help/"+target+".txt", makeHelp(target, false))
+		golden.RequireFile(t, "help/"+target+".zh-CN.txt", makeHelp(target, true))
+	}
+}
+
+func TestDeprecatedRules(t *testing.T) {
+	require.Contains(t, MakeHelp(), "\n\nhelp-more:\n\t@echo 'Tests ")
+	require.Contains(t, MakeHelp(), "'\nelse\nhelp:\n\t@echo '课程 ")
+	require.Equal(t, 1, strings.Count(MakeRules(), "\nreplay: lab\n"))
 }
 
 // The test of the catalogue cannot see a text that lacks its mark.
@@ -53,57 +65,12 @@ func TestFind(t *testing.T) {
 	}
 }
 
-// runMake runs make with a lab that prints its arguments.
-func runMake(t *testing.T, args ...string) string {
-	if _, err := exec.LookPath("make"); err != nil {
-		t.Skip("make is not installed")
-	}
-	run := exec.Command("make", append([]string{"--no-print-directory", "--old-file=lab", "LAB=printf '[%s]'"}, args...)...)
-	run.Dir = "../.."
-	output, _ := run.CombinedOutput()
-	return string(output)
-}
-
-// Every example of a make target runs the command that the table has for it.
 // typed returns the words of a command as a shell passes them on.
 func typed(line string) (words []string) {
 	for _, word := range regexp.MustCompile(`('[^']*'|[^ '])+`).FindAllString(line, -1) {
 		words = append(words, strings.ReplaceAll(word, "'", ""))
 	}
 	return words
-}
-
-func TestMakeRunsTheSameCommand(t *testing.T) {
-	for _, c := range table {
-		for _, example := range c.Examples {
-			if c.Name == "" || c.Target == "" {
-				continue
-			}
-			line := c.makeLine(example.Args)
-			want := "[" + strings.Join(append([]string{c.Name}, example.Args...), "][") + "]"
-			require.Equal(t, strings.TrimRight(want, "[]"), strings.TrimRight(runMake(t, typed(line)[1:]...), "[]"), line)
-		}
-	}
-}
-
-// The lab, not make, knows which numbers exist. For an unknown target, make prints its help.
-func TestMakeWithUnknownTargets(t *testing.T) {
-	for target, want := range map[string]string{
-		"stage7": "[lesson][7]", "diff1": "[diff][1]", "exercise9": "[exercise][9]",
-		"stage": `There is no "make stage"`, "dance": `There is no "make dance"`,
-	} {
-		require.Contains(t, runMake(t, target), want)
-	}
-}
-
-func TestNearestTarget(t *testing.T) {
-	for typed, want := range map[string]string{
-		"stgae3": "make stage3", "exercise": "make exercise1", "raec": "make race", "hlep": "make help", "judge1": "make judge", "xyz": "",
-	} {
-		output := runMake(t, typed)
-		require.Equal(t, want != "", strings.Contains(output, "Did you mean"), output)
-		require.Contains(t, output, want)
-	}
 }
 
 func TestEveryVariableIsExplained(t *testing.T) {

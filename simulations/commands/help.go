@@ -1,7 +1,6 @@
 package commands
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -30,32 +29,15 @@ const (
 // moreGroups are for those who change or teach the lab. They have a help of their own, so that each fits one screen.
 var moreGroups = []string{tests, costs, workshop, documents}
 
-// MakeHelp returns the rules of "make help" and "make help-more" for the Makefile, in English and in Chinese. They only
-// print, to answer at once.
-func MakeHelp() string {
-	english := func(text string) string { return text }
-	chinese := func(text string) string { return i18n.Catalogue()[text] }
-	return "ifeq ($(filter zh%,$(LAB_LANG)),)\n" + helpRules(english) + "else\n" + helpRules(chinese) + "endif\n"
-}
-
-func helpRules(language func(string) string) string {
-	var first, more []Command
-	for _, c := range table {
-		if slices.Contains(moreGroups, c.Group) {
-			more = append(more, c)
-		} else {
-			first = append(first, c)
-		}
+// makeHelp returns the text of the target "help" or "help-more". make prints it from a file in the folder help, to answer
+// without a build.
+func makeHelp(target string, chinese bool) string {
+	language := i18n.Message
+	if chinese {
+		language = func(text string) string { return i18n.Catalogue()[text] }
 	}
-	return helpRule("help", first, language) + "\n" + helpRule("help-more", more, language)
-}
-
-func helpRule(target string, commands []Command, language func(string) string) string {
-	text := target + ":\n"
-	for _, line := range help(commands, language, Command.makeLine) {
-		text += "\t@echo '" + line + "'\n"
-	}
-	return text
+	listed := slices.DeleteFunc(All(), func(c Command) bool { return slices.Contains(moreGroups, c.Group) != (target == "help-more") })
+	return strings.Join(help(listed, language, Command.makeLine), "\n") + "\n"
 }
 
 // help returns a line for each example that has a help text. commandLine returns "" for an example to omit.
@@ -76,53 +58,6 @@ func help(table []Command, language func(string) string, commandLine func(Comman
 		}
 	}
 	return lines
-}
-
-// MakeRules returns the rules of all targets that run one command of the lab. Targets that choose between
-// two commands are written by hand.
-func MakeRules() string {
-	var targets, all []string
-	rules := ""
-	for i, c := range table {
-		if c.Target != "" && !slices.Contains(all, c.Target) {
-			all = append(all, c.Target)
-		}
-		if c.Target != "" && !strings.Contains(c.Target, "%") && !slices.Contains(targets, c.Target) {
-			targets = append(targets, c.Target)
-		}
-		recipe := "@$(LAB) " + c.Name
-		for _, arg := range c.Args {
-			value := "$*"
-			if names := arg.variables(); names != nil {
-				value = "$$" + strings.Join(names, "$$")
-			}
-			if arg == theirs {
-				value = "$(THEIRS)"
-			}
-			recipe += ` "` + value + `"`
-		}
-		sharesTarget := func(other Command) bool { return other.Target == c.Target }
-		if c.Name != "" && c.Target != "" && !slices.ContainsFunc(slices.Concat(table[:i], table[i+1:]), sharesTarget) {
-			rules += fmt.Sprintf("\n%s: lab\n\t%s\n", c.Target, recipe)
-		}
-	}
-	return fmt.Sprintf("TARGETS := %s\n.PHONY: %s\n%s%s", strings.Join(all, " "), strings.Join(targets, " "), variableLists(), rules)
-}
-
-// variableLists returns the lists with which variables.mk checks the command line.
-func variableLists() string {
-	text := "VARIABLES := " + strings.Join(slices.Sorted(slices.Values(variablesOf(table...))), " ") + "\nexport $(VARIABLES)\n"
-	text += "TOOL_VARIABLES := " + strings.Join(toolVariables, " ") + "\n"
-	for _, c := range table {
-		name := strings.TrimSuffix(c.Target, "%")
-		if c.Name == name+"-lock" {
-			name = c.Name
-		}
-		if names := variablesOf(c); names != nil {
-			text += "READS_" + name + " := " + strings.Join(names, " ") + "\n"
-		}
-	}
-	return text
 }
 
 // arguments names all arguments in their order.

@@ -9,8 +9,7 @@ import (
 	"redislocklab/simulations/internal/spelling"
 )
 
-// This file recognises the names of variables as people type them. Make accepts the same spellings (spellings.awk), and
-// leaves typing mistakes to this file (package typo).
+// This file recognises the names of variables as people type them.
 
 // settings are the environment variables that the lab reads.
 var settings = []string{"LAB_LANG", "REDIS_URL", "NO_COLOR"}

@@ -203,21 +203,20 @@ var table = []Command{
 		Group: tests, Target: "test-redis",
 		Examples: []Example{{
 			Help:        i18n.Mark("test on real servers: minutes"),
-			WithoutMake: i18n.Mark("(not on Windows) `go test -count=1 -parallel 6 -timeout 20m ./simulations/realredis`"),
+			WithoutMake: i18n.Mark("(not on Windows) `go test -tags long -count=1 -parallel 6 -timeout 40m ./simulations/realredis`"),
 		}},
 	}, {
 		Group: tests, Target: "soak",
 		Examples: []Example{{
 			Help:        i18n.Mark("kill random processes: a minute"),
-			WithoutMake: i18n.Mark("(not on Windows) `go test -count=1 -v -run TestSoak ./simulations/realredis -args -soak 60s`"),
+			WithoutMake: i18n.Mark("(not on Windows) `go test -tags long -count=1 -v -run TestSoak ./simulations/realredis -args -soak 60s`"),
 		}},
 	}, {
 		Group: tests, Target: "check",
 		Examples: []Example{{
 			Help: i18n.Mark("run all tests and checks: minutes"),
-			WithoutMake: i18n.Mark("`gofmt -l .`, `go vet ./...`, `go tool -modfile=.ci/tools.mod staticcheck ./...`, `go mod tidy -diff`, " +
-				"`./lab.exe exercises-check`, `go test -race -short ./...`, `go test -timeout 20m ./...`, `./lab.exe docs-check`; " +
-				"in `simulations/peers` and `simulations/shop/postgres`: `go vet ./...`, staticcheck, `go mod tidy -diff`, `go test ./...`"),
+			WithoutMake: i18n.Mark("the tests: `go test -tags long -p 1 -timeout 40m ./...`, also in `simulations/peers` and " +
+				"`simulations/shop/postgres`; `.ci/maintainers.mk` has the commands of the checks"),
 		}},
 	}, {
 		Group: tests, Name: "exercises-check", Endless: true,

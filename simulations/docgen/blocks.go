@@ -42,8 +42,6 @@ func (g *Generator) blocks() map[string]Block {
 		"package-graph": {Write: g.packageGraph},
 
 		// The commands of the lab.
-		"make-help":    {Write: func([]string) (string, error) { return commands.MakeHelp(), nil }},
-		"make-rules":   {Write: func([]string) (string, error) { return commands.MakeRules(), nil }},
 		"commands":     {Write: func([]string) (string, error) { return commands.Reference(), nil }},
 		"without-make": {Write: func([]string) (string, error) { return commands.WithoutMake(), nil }},
 	}

@@ -34,7 +34,7 @@ type Generator struct {
 // Documents returns the names of all files that can have blocks.
 func (g *Generator) Documents() []string {
 	var files []string
-	for _, pattern := range []string{"Makefile", "README*.md", "stage*/README*.md", "simulations/docs/*.md", "simulations/README*.md", "simulations/*/README*.md",
+	for _, pattern := range []string{"README*.md", "stage*/README*.md", "simulations/docs/*.md", "simulations/README*.md", "simulations/*/README*.md",
 		"simulations/shop/[a-z]*.md"} {
 		found, _ := filepath.Glob(filepath.Join(g.Root, filepath.FromSlash(pattern)))
 		files = append(files, found...)

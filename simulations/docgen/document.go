@@ -10,28 +10,13 @@ import (
 	"redislocklab/simulations/internal/i18n"
 )
 
-// A block stands between two comments. The first one names its kind and its arguments:
+// blockPattern matches a block, which stands between two comments. The first one names its kind and its arguments:
 //
 //	<!-- begin race gc-pause stage2_owner_token -->
 //	<!-- end -->
 //
-// In the Makefile, these are "# begin make-help" and "# end".
-type format struct {
-	begin string
-	block *regexp.Regexp // its groups: the first comment, the words in it, the content, the last comment
-}
-
-var (
-	markdownFormat = format{"<!-- begin ", regexp.MustCompile(`(?s)(<!-- begin ([^\n]*?) -->\n)(.*?)(<!-- end -->)`)}
-	makefileFormat = format{"# begin ", regexp.MustCompile(`(?s)(# begin ([^\n]*)\n)(.*?)(# end\n)`)}
-)
-
-func formatOf(path string) format {
-	if filepath.Base(path) == "Makefile" {
-		return makefileFormat
-	}
-	return markdownFormat
-}
+// The groups are the first comment, the words in it, the content, and the last comment.
+var blockPattern = regexp.MustCompile(`(?s)(<!-- begin ([^\n]*?) -->\n)(.*?)(<!-- end -->)`)
 
 // regenerate returns the text of a document, and the same text with new blocks.
 func (g *Generator) regenerate(path string) (before, after string, err error) {
@@ -57,16 +42,15 @@ func (g *Generator) withNewBlocks(path, before string) (after string, err error)
 	if strings.HasSuffix(path, chinese) {
 		i18n.Use("zh")
 	}
-	format := formatOf(path)
-	after = format.block.ReplaceAllStringFunc(before, func(old string) string {
-		parts := format.block.FindStringSubmatch(old)
+	after = blockPattern.ReplaceAllStringFunc(before, func(old string) string {
+		parts := blockPattern.FindStringSubmatch(old)
 		text, fault := g.renderBlock(strings.Fields(parts[2]))
 		if fault != nil && err == nil {
 			err = fmt.Errorf("%s: %s: %w", path, strings.TrimSpace(parts[1]), fault)
 		}
 		return parts[1] + text + parts[4]
 	})
-	if blocks := len(format.block.FindAllString(before, -1)); err == nil && blocks != strings.Count(before, format.begin) {
+	if blocks := len(blockPattern.FindAllString(before, -1)); err == nil && blocks != strings.Count(before, "<!-- begin ") {
 		err = fmt.Errorf("%s: a block that begins does not end", path)
 	}
 	return after, err

@@ -14,7 +14,6 @@ import (
 // Text without markers is never checked again, so a document must not lose them.
 func TestDocumentsHaveTheirBlocks(t *testing.T) {
 	want := map[string]string{
-		"Makefile":                                "make-help make-rules",
 		"README.md":                               "side-by-side stage-comparison stage-verdicts article2-comparison",
 		"simulations/docs/exercises.md":           "exercise optional-locks shop-situations",
 		"simulations/docs/judge-your-lock.md":     "judge",
@@ -41,9 +40,8 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 	for path, blocks := range want {
 		text, err := os.ReadFile(filepath.Join("../..", path))
 		require.NoError(t, err)
-		format := formatOf(path)
 		var found []string
-		for _, parts := range format.block.FindAllStringSubmatch(string(text), -1) {
+		for _, parts := range blockPattern.FindAllStringSubmatch(string(text), -1) {
 			found = append(found, strings.Fields(parts[2])[0])
 		}
 		require.Equal(t, blocks, strings.Join(found, " "), path)
@@ -56,7 +54,7 @@ var looksLikeSQL = regexp.MustCompile("(?i:```\\w*sql)|" +
 
 // untestedSQL returns the SQL in a page that no block has taken from the tested module.
 func untestedSQL(page string) []string {
-	for _, parts := range markdownFormat.block.FindAllStringSubmatch(page, -1) {
+	for _, parts := range blockPattern.FindAllStringSubmatch(page, -1) {
 		if strings.HasPrefix(parts[2], "sql ") || strings.Contains(parts[2], " "+testedSQL) {
 			page = strings.Replace(page, parts[0], "", 1)
 		}

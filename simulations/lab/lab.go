@@ -48,6 +48,7 @@ type Lab struct {
 	redis         *realredis.Redis // runs the races; nil: they are simulated
 	pager         *terminal.Pager  // pauses after each screen; nil: nobody reads along
 	notesLessons  bool             // in the bookmark of make next; tests leave that alone
+	fromMake      bool             // make has started the program
 	progressShown bool
 	explored      map[string]verdict.Report // see exploreOnce
 	built         *userlock.Together        // locks that a test has built in advance; else nil

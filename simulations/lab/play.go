@@ -46,13 +46,14 @@ func (l *Lab) play(args arguments) error {
 	return l.endGame(g.Play(), args.moves)
 }
 
-// endGame returns the exit status of a game with these moves. It explains the message that make prints for it,
-// except after a game that a person has typed, where make ignores it.
+// endGame returns the exit status of a game with these moves. make prints an error message for it, which is
+// explained, or avoided after a game that a person has typed.
 func (l *Lab) endGame(end game.End, moves string) error {
-	if end == game.Won {
+	isTyped := moves == "" && isTerminal(l.In)
+	if end == game.Won || (isTyped && l.fromMake) {
 		return nil
 	}
-	if l.interactive() && moves == "" {
+	if isTyped && l.interactive() {
 		return exitStatus(end)
 	}
 	fmt.Fprintln(l.Out, "\n"+i18n.Text("The lock is not broken, so this command ends with an error."))

@@ -14,7 +14,9 @@ import (
 	"testing"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/makeargs"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 )
@@ -23,6 +25,10 @@ import (
 // because the controlled clock of testing/synctest needs a *testing.T.
 func Main(args []string) {
 	userlock.Main()
+	call, fromMake := makeargs.Read(args)
+	if fromMake {
+		args = argumentsFromMake(call)
+	}
 	args = applySettings(args, os.Stderr)
 	if len(args) > 0 && strings.HasPrefix(args[0], "-") || slices.Contains(args, "--help") || slices.Contains(args, "-h") {
 		args = []string{"help"}
@@ -34,12 +40,26 @@ func Main(args []string) {
 	testing.Main(all, []testing.InternalTest{{Name: "Command", F: func(t *testing.T) {
 		status := 0
 		// The subtest has cleaned up when t.Run returns. The test runner itself knows only the statuses 0 and 1.
-		if !t.Run("run", func(t *testing.T) { status = runCommand(t, args, out) }) && status == 0 {
+		if !t.Run("run", func(t *testing.T) { status = runCommand(t, args, fromMake, out) }) && status == 0 {
 			fmt.Fprintln(os.Stderr, i18n.Text(couldNotRun))
 			status = 1
 		}
 		os.Exit(status)
 	}}}, nil, nil)
+}
+
+// argumentsFromMake returns the arguments of the command that make asks for, or ends the program with an error.
+func argumentsFromMake(call makeargs.Call) []string {
+	call.Typed = applySettings(call.Typed, os.Stderr)
+	args, note, err := call.Arguments()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, explain(err))
+		os.Exit(1)
+	}
+	for line := range strings.Lines(note) {
+		fmt.Fprint(os.Stderr, drawing.Fill(markdown.Width, line))
+	}
+	return args
 }
 
 // applySettings moves settings such as REDIS_URL from the arguments into the environment, as make does, and returns the
@@ -59,12 +79,13 @@ func applySettings(args []string, notices io.Writer) []string {
 }
 
 // runCommand runs the command of the program, and returns the exit status.
-func runCommand(t *testing.T, args []string, out *os.File) int {
+func runCommand(t *testing.T, args []string, fromMake bool, out *os.File) int {
 	name := cmp.Or(os.Getenv(commands.CallerVariable), programName(os.Args[0]))
 	commands.CallWith(name)
 	os.Setenv(commands.CallerVariable, name) // for the process that plays the game on a lock
 	working, _ := os.Getwd()                 // without it, folders are relative to the lab's
 	lab := &Lab{T: t, Dir: working, In: os.Stdin, Out: out, Notices: os.Stderr, Language: os.Getenv("LAB_LANG"), notesLessons: true}
+	lab.fromMake = fromMake
 	lab.Hangs = func(sentence string) {
 		fmt.Fprintln(os.Stderr, "\n"+sentence)
 		os.Exit(1)

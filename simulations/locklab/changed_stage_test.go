@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // withChanges returns the flag with which go build sees changed files. Each change is an old and a new text.
@@ -31,9 +33,7 @@ func withChanges(t *testing.T, changes map[string][2]string) string {
 
 // Participants break stages on purpose. A lesson must not explain a run that did not happen.
 func TestChangedStagesAreNoticed(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	run := program(t, t.TempDir(), root, withChanges(t, map[string][2]string{

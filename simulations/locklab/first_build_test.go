@@ -13,13 +13,13 @@ import (
 	"testing/fstest"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // After the first lesson, no package and no test needs the network to compile.
 func TestFirstBuildDownloadsAllModules(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	downloaded, err := exec.Command("go", "env", "GOMODCACHE").Output()
 	require.NoError(t, err)
 	empty := t.TempDir()

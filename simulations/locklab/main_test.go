@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // program builds the lab's program into a folder, with source as the recorded path of its source code. run runs it in a
@@ -49,9 +51,7 @@ func copyLock(t *testing.T, stage, folder string) {
 }
 
 func TestProgramRunsInEveryFolder(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	run := program(t, t.TempDir(), root) // as after go install
@@ -95,9 +95,7 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 
 // make builds the program without its source folder, but into the clone.
 func TestProgramFindsTheCloneThatContainsIt(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	clone := t.TempDir()
 	run := program(t, filepath.Join(clone, ".build"), "redislocklab")
 	output, status := run(t.TempDir(), "diff2")

@@ -10,13 +10,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // make room packs a clone, and its archive needs no other modules, whatever the folders are called.
 func TestRoomInAnyFolder(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	for _, program := range []string{"make", "git"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skip(program + " is not installed")
@@ -25,7 +25,8 @@ func TestRoomInAnyFolder(t *testing.T) {
 	downloaded, err := exec.Command("go", "env", "GOMODCACHE").Output()
 	require.NoError(t, err)
 	clone := filepath.Join(t.TempDir(), "Ann's lab, 100% #1")
-	require.NoError(t, os.CopyFS(filepath.Join(clone, "simulations", "commands"), os.DirFS("../commands")))
+	require.NoError(t, os.CopyFS(filepath.Join(clone, ".ci"), os.DirFS("../../.ci")))
+	require.NoError(t, os.CopyFS(filepath.Join(clone, "simulations", "locklab"), os.DirFS(".")))
 	for _, name := range []string{"Makefile", "go.mod", "go.sum"} {
 		text, err := os.ReadFile("../../" + name)
 		require.NoError(t, err)

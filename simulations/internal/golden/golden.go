@@ -18,7 +18,12 @@ var update = flag.Bool("update", false, "write the golden files in testdata inst
 //	go test ./simulations/lab -run TestName -update
 func Require(t *testing.T, name, text string) {
 	t.Helper()
-	file := filepath.Join("testdata", name+".golden")
+	RequireFile(t, filepath.Join("testdata", name+".golden"), text)
+}
+
+// RequireFile is Require for a file with any path.
+func RequireFile(t *testing.T, file, text string) {
+	t.Helper()
 	if *update {
 		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))

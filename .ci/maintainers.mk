@@ -1,0 +1,126 @@
+# The targets for those who change or teach the lab. The Makefile includes this file, and simulations/docs/testing.md
+# describes the tests and checks.
+.PHONY: peers bench bench-explore room test-redis soak check check-lab check-code check-api update-api check-systems
+.PHONY: check-new-client check-docs check-race check-tests check-peers check-peers-code check-peers-tests
+.PHONY: check-postgres check-postgres-code check-postgres-tests
+
+# These two folders are modules of their own, because they need more dependencies.
+peers-module := simulations/peers
+postgres-module := simulations/shop/postgres
+
+has-redis = command -v redis-server > /dev/null
+no-redis = echo 'redis-server is not installed (apt-get install redis-server, or brew install redis).' >&2
+saves-results = $(or $(save),$(SAVE))
+
+# Measurements
+
+peers:
+	@$(has-redis) || echo 'Without redis-server, some races are not run.' >&2
+	@echo 'Building the adapters of the libraries, and running the races ...' >&2
+	@cd $(peers-module) && sh ../locklab/compile.sh -test . && go test -c -vet=off -o ../../.build/peers . && \
+		../../.build/peers -test.run '^TestShow$$' -show "$${race:-$${RACE:-all}}" $(if $(saves-results),-save)
+
+bench:
+	@$(has-redis) || { $(no-redis); exit 1; }
+	@echo 'Measuring the locks on a Redis server: this takes minutes ...' >&2
+	@cd $(peers-module) && sh ../locklab/compile.sh -test ./bench && go test -c -vet=off -o ../../.build/bench ./bench && \
+		../../.build/bench -test.run '^TestMeasure$$' -test.timeout 60m -measure $(if $(saves-results),-save)
+	$(if $(saves-results),@$(MAKE) --no-print-directory docs)
+
+bench-explore:
+	@echo 'Measuring the speed of the explorer ...' >&2
+	@$(COMPILE) -test ./simulations/explorer
+	@go test -vet=off -run '^$$' -bench 'Explore|Floor' -benchtime 1x ./simulations/explorer
+
+# The archive for a workshop
+
+room:
+	@echo 'Packing the last commit and the modules that it needs ...' >&2
+	@rm -rf .build/room && mkdir -p .build/room/lab/.build && git archive HEAD | tar -x -C .build/room/lab
+	@GOMODCACHE="$$PWD/.build/room/cache" go mod download -modcacherw
+	@mv .build/room/cache/cache/download .build/room/lab/$(MODULES)
+	@tar -C .build/room -czf .build/lab.tar.gz lab && rm -rf .build/room && ls -sh .build/lab.tar.gz
+
+# Long tests
+
+long-test = go test -tags long -vet=off -timeout 40m
+
+# The long tests of these packages run in real time, so each has the processor to itself.
+real-time-packages := $(addprefix redislocklab/simulations/,external userlock)
+
+check-tests:
+	$(long-test) $(or $(slow_flags),$(SLOW_FLAGS)) -p 1 $(filter $(real-time-packages),$(PACKAGES))
+	@echo '$(long-test) for the other packages'
+	@$(long-test) $(or $(slow_flags),$(SLOW_FLAGS)) $(filter-out $(real-time-packages) %/realredis,$(PACKAGES))
+
+test-redis:
+	@$(has-redis) || $(no-redis)
+	@echo 'Testing on real Redis servers: this takes minutes ...' >&2
+	@$(COMPILE) -test ./simulations/realredis
+	@$(long-test) -count=1 -parallel 6 ./simulations/realredis
+
+soak:
+	@echo 'Killing random processes on a real server: this takes a minute ...' >&2
+	@$(COMPILE) -test ./simulations/realredis
+	@$(long-test) -count=1 -v -run '^TestSoak$$' ./simulations/realredis -args -soak 60s
+
+check-peers-tests:
+	cd $(peers-module) && $(long-test) -count=1 -p 1 ./...
+
+# The replays mostly wait for leases, so more of them run at once than there are cores.
+check-postgres-tests:
+	@$(has-redis) || $(no-redis)
+	@command -v postgres > /dev/null || ls /usr/lib/postgresql/*/bin/postgres > /dev/null 2>&1 || \
+		echo 'PostgreSQL is not installed (apt-get install postgresql): its tests are skipped.' >&2
+	cd $(postgres-module) && $(long-test) -count=1 -p 1 -parallel 8 ./...
+
+# Checks
+
+check: check-api check-systems check-new-client check-lab test-redis check-peers check-postgres
+check-lab: check-code check-docs check-race check-tests
+check-peers: check-peers-code check-peers-tests
+check-postgres: check-postgres-code check-postgres-tests
+
+check-code:
+	@echo 'gofmt'; ! gofmt -l . 2> /dev/null | grep -v /exercise
+	@.ci/lint .
+
+check-peers-code:
+	@.ci/lint $(peers-module)
+
+check-postgres-code:
+	@.ci/lint $(postgres-module)
+
+check-api:
+	.ci/check-api
+
+# Deprecated: there is nothing to update, because new names need no record.
+update-api: check-api
+
+# go vet also compiles the tests. The packages are listed for each system, because some may exist for only one.
+check-systems:
+	@for system in windows darwin; do for module in . $(peers-module) $(postgres-module); do \
+		echo "go vet for $$system in $$module"; export GOOS=$$system CGO_ENABLED=0; \
+		go -C $$module vet -tags long $$(go -C $$module list -e ./... | grep -v /exercise) || exit 1; \
+	done; done
+
+# Users of locktest may have a newer go-redis than go.mod. A copy of go.mod selects it.
+new-client := github.com/redis/go-redis/v9@v9.24.1
+check-new-client:
+	@echo 'the shop and locktest with $(new-client)'
+	@mkdir -p .build && cp go.mod .build/new-client.mod && cp go.sum .build/new-client.sum
+	@go get -modfile=.build/new-client.mod $(new-client)
+	@$(long-test) -modfile=.build/new-client.mod -skip TestInVendorFolder ./simulations/internal/shopcheck ./simulations/locktest
+
+check-docs: lab
+	$(LAB) exercises-check
+	go test -vet=off $$(go list ./... | grep /exercise)
+	$(LAB) docs-check
+
+# The race detector needs a C compiler, and runs for the packages in which goroutines meet.
+has-compiler = $(if $(filter 1,$(shell go env CGO_ENABLED)),$(shell command -v $(firstword $(shell go env CC))))
+concurrent-packages = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/simulations/bubble% \
+	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/standin %/world
+check-race:
+	@echo '$(if $(has-compiler),go test -race -short,Without a C compiler no test runs with the race detector.)'
+	@$(if $(has-compiler),go test -race -short -vet=off $(filter $(concurrent-packages),$(PACKAGES)))
