@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
@@ -65,9 +66,15 @@ var classes = []struct {
 	{"waits; loads its script", "lost-reply", judge.NoOrphan, Delay, "4", false},
 }
 
+// quickClasses has one lock for each consequence.
+var quickClasses = []string{"plain delete", "hangs in a second use", "truncates", "waits"}
+
 func TestClassesOfBugs(t *testing.T) {
 	for _, class := range classes {
 		t.Run(class.lock, func(t *testing.T) {
+			if !slices.Contains(quickClasses, class.lock) {
+				testlevel.Normal(t)
+			}
 			c := concludeWithoutRules(sessionFor(t, class.lock))
 			require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
 			found, _ := c.race(class.race)
@@ -101,6 +108,7 @@ func requireModest(t *testing.T, c Conclusion) {
 }
 
 func TestCorrectTwins(t *testing.T) {
+	testlevel.Normal(t)
 	text := ""
 	for _, lock := range []string{
 		"", "one client", "watchdog", "sleeps", "watchdog; sleeps", "watchdog; one client",
@@ -116,6 +124,7 @@ func TestCorrectTwins(t *testing.T) {
 
 // These locks poll, so a lost reply and a slow network delay them. Nothing else is wrong.
 func TestCorrectTwinsThatWait(t *testing.T) {
+	testlevel.Normal(t)
 	for _, lock := range []string{"waits", "waits; watchdog", "waits; watchdog after a wait"} {
 		c := concludeWithoutRules(sessionFor(t, lock))
 		require.Equal(t, Delay, c.Violations[0].Consequence(), lock)
@@ -128,6 +137,7 @@ func TestCorrectTwinsThatWait(t *testing.T) {
 }
 
 func TestAssumptionsAboutTheWatchdog(t *testing.T) {
+	testlevel.Normal(t)
 	const useLock, keepContext = "use Lock for long work", "context passed to TryLock"
 	for lock, assumed := range map[string][]string{
 		"":                             nil,
@@ -179,9 +189,7 @@ func TestRaceThatTestsNothingDoesNotHold(t *testing.T) {
 }
 
 func TestClassesInRealTime(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	server := realredis.Start(t)
 	play := func(t *testing.T, lock, name string) Finding {
 		s := sessionFor(t, lock)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -28,7 +29,7 @@ var expectedVerdicts = []struct {
 	conflict         trace.ConflictKind // for Broken: of the last event of the worst violation; "": any
 	shows            string             // for Broken: a part of the timeline
 
-	short bool // judge the lock with -short, too
+	short bool // judge the lock at every level, and not only at the long one
 }{
 	{folder: "lua", faults: 1, length: 2, verdict: verdict.Holds, short: true},
 	{folder: "lua", promises: []judge.Invariant{judge.NoOrphan, judge.OwnerOnly}, faults: 1, verdict: verdict.Holds},
@@ -79,7 +80,7 @@ func only(promise judge.Invariant) []judge.Invariant { return []judge.Invariant{
 func TestExpectedVerdicts(t *testing.T) {
 	var locks []Lock
 	for _, test := range expectedVerdicts {
-		if lock := (Lock{Folder: lockFolder(test.folder)}); test.short || !testing.Short() {
+		if lock := (Lock{Folder: lockFolder(test.folder)}); test.short || testlevel.IsLong() {
 			locks = append(locks, lock)
 		}
 	}
@@ -88,10 +89,10 @@ func TestExpectedVerdicts(t *testing.T) {
 	t.Cleanup(together.Remove)
 	for _, test := range expectedVerdicts {
 		t.Run(test.folder, func(t *testing.T) {
-			t.Parallel()
-			if testing.Short() && !test.short {
-				t.Skip("slow")
+			if !test.short {
+				testlevel.Long(t)
 			}
+			t.Parallel()
 			lock := Lock{
 				Folder: lockFolder(test.folder), Together: together, Length: test.length,
 				Bounds: explorer.Bounds{Expiries: test.expiries, Faults: test.faults, Check: test.promises},

@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/foreign"
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/verdict"
 )
 
@@ -31,9 +32,7 @@ func shopProject(t *testing.T, files map[string]string) string {
 
 // The locks use go-redis v9, the only client that is available offline. The runner knows no client.
 func TestProgramAdapter(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	adapter := func(replacements ...string) string {
 		return labFile(t, foreign.ProgramAdapter, append(replacements, "go-redis/redis/v8", "redis/go-redis/v9")...)
 	}
@@ -79,9 +78,7 @@ func TestProgramAdapter(t *testing.T) {
 }
 
 func TestPackageAdapter(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	mutex := strings.NewReplacer("TryLock", "Acquire", "Unlock", "Release", "Lock", "Mutex", "func New", "func NewMutex")
 	dir := shopProject(t, map[string]string{"lock/lock.go": mutex.Replace(lockWithToken(`"crypto/rand"`, "rand.Text()")),
 		"lock/testdata/judge/adapter.go": labFile(t, foreign.PackageAdapter)})
@@ -91,9 +88,7 @@ func TestPackageAdapter(t *testing.T) {
 
 // The explorer and a rule both call Unlock without an acquisition.
 func TestPackageAdapterWithoutNilCheck(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	dir := shopProject(t, map[string]string{"lock/lock.go": lockWithToken(`"crypto/rand"`, "rand.Text()"),
 		"lock/testdata/judge/adapter.go": labFile(t, foreign.PackageAdapter, "lock *lock.Mutex", "lock, handle *lock.Lock",
 			"lock.NewMutex(client, name)", "lock.New(client, name), nil", "h.lock.Release", "h.handle.Unlock",

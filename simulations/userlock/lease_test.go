@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -39,6 +40,7 @@ func concludeWithFaults(t *testing.T, lock string) Conclusion {
 }
 
 func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
+	testlevel.Normal(t)
 	for lease, sentence := range map[string]string{
 		"3s":             "The lease is always 3s, whatever the TTL.",
 		"5m":             "The lease is always 300s, whatever the TTL.",
@@ -59,7 +61,7 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 			require.Equal(t, "AAAtBA", c.Violations[0].Replay(), "a tick must end this lease")
 			require.Equal(t, "3", c.Solution(c.Violations[0]))
 
-			if testing.Short() || lease != "5m" && lease != "margin" {
+			if !testlevel.IsLong() || lease != "5m" && lease != "margin" {
 				return
 			}
 			c = concludeWithFaults(t, lease+"; watchdog")
@@ -72,6 +74,7 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 
 // A lost reply delays a lock that polls by one lease, however long that is.
 func TestDelayIsMeasuredInLeases(t *testing.T) {
+	testlevel.Normal(t)
 	for _, lease := range []string{"3s", "margin", "twice"} {
 		c := concludeWithoutRules(sessionFor(t, lease+"; waits"))
 		require.Equal(t, Delay, c.Violations[0].Consequence(), "%s\n%s", lease, c.Violations[0].Run)
@@ -80,9 +83,7 @@ func TestDelayIsMeasuredInLeases(t *testing.T) {
 
 // A wait with very many attempts is no endless call, whether the pause is short or the lease is long.
 func TestWaiterThatPollsOftenIsSound(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	for lock, want := range map[string]verdict.Verdict{"waits; polls fast": verdict.NotJudged, "waits; 5m": verdict.Holds} {
 		s := sessionFor(t, lock, judge.OwnerOnly)
 		s.Bounds.Expiries, s.Bounds.Faults, s.Bounds.OnlyFaults = 1, 1, "k"

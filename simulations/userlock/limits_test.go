@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
 )
@@ -32,9 +33,7 @@ func concludeLock(t *testing.T, lock Lock) Conclusion {
 }
 
 func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	withFault := explorer.Bounds{Faults: 1, Expiries: noExpiry}
 	for _, test := range []struct {
 		state, bug string
@@ -70,9 +69,7 @@ func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
 
 // One race stands for all, because they take a while in real time.
 func TestProgramBeyondTheSimulation(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	realredis.Start(t) // skips the test if it is not installed
 	for _, test := range []struct{ words, bug, race, because string }{
 		{"header", "plain delete", "misdelete", "the script header"},
@@ -95,13 +92,11 @@ func TestProgramBeyondTheSimulation(t *testing.T) {
 }
 
 func TestTimestampsThatDecideNothingAreSimulated(t *testing.T) {
+	testlevel.Long(t)
 	conclude := func(words string) Conclusion {
 		lock := programWith(t, limitedPrefix+words)
 		lock.Bounds = explorer.Bounds{}
 		return concludeLock(t, lock)
-	}
-	if testing.Short() {
-		t.Skip("slow")
 	}
 	for _, words := range []string{"nanoseconds as token", "times in token", "time in another key"} {
 		c := conclude(words)
@@ -112,6 +107,7 @@ func TestTimestampsThatDecideNothingAreSimulated(t *testing.T) {
 }
 
 func TestTimestampThatAffectsTheLockIsNamed(t *testing.T) {
+	testlevel.Long(t)
 	t.Setenv("PATH", t.TempDir()) // without a redis-server, the races take no time
 	for _, words := range []string{"seconds as token", "removes an old lock", "times in token; absolute expiry"} {
 		c := concludeLock(t, programWith(t, limitedPrefix+words))
@@ -120,9 +116,7 @@ func TestTimestampThatAffectsTheLockIsNamed(t *testing.T) {
 }
 
 func TestSequencesOfAProgram(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("PATH", t.TempDir()) // without a redis-server, the races in real time take no time
 	for words, want := range map[string]verdict.Verdict{
 		"blpop":            verdict.Holds, // it offers "lock", which only real time can run
@@ -146,18 +140,14 @@ func TestSequencesOfAProgram(t *testing.T) {
 func isRace(name string) func(step) bool { return func(s step) bool { return s.Race == name } }
 
 func TestProgramWithLeaseInValueIsNotJudged(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	c := concludeLock(t, programWith(t, limitedPrefix+"lease in the value"))
 	require.Equal(t, verdict.NotJudged, c.Verdict)
 	require.Contains(t, c.Reason, "its own clock")
 }
 
 func TestTryThatNeverReturns(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	require.Contains(t, concludeLock(t, programWith(t, limitedPrefix+"never returns")).Reason, `has not returned from "try"`)
 	c := concludeLock(t, lockInGo(t, `for { l.c.Get(ctx, l.key); time.Sleep(time.Second) }`, "return nil"))
 	require.NotEqual(t, verdict.Holds, c.Verdict)
@@ -181,9 +171,8 @@ func (l *Lock) Unlock(ctx context.Context) error { ` + unlock + ` }`
 const setNX = "return l.c.SetNX(ctx, l.key, l.token, ttl).Result()"
 
 func TestMissingFeatureIsNotTheFaultOfALockInGo(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	release := `err := l.c.Eval(ctx, "cmsgpack.pack(1) ` + releaseScript + `", []string{l.key}, l.token).Err(); `
 	for _, reaction := range []string{"return err", "if err != nil { panic(err) }; return nil", "if err != nil { log.Fatal(err) }; return nil"} {
 		c := concludeLock(t, lockInGo(t, setNX, release+reaction))
@@ -195,9 +184,7 @@ func TestMissingFeatureIsNotTheFaultOfALockInGo(t *testing.T) {
 }
 
 func TestTextOfALockIsPrintable(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	const text = `"\x1b[2J\aholds" + strings.Repeat(" noise\x1b[0m", 5000)`
 	for name, lock := range map[string]Lock{
 		"program":       programWith(t, limitedPrefix+"shouts"),

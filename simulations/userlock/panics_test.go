@@ -14,6 +14,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
@@ -93,9 +94,7 @@ func rescue()                                     { recover() }
 `
 
 func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	lock := Lock{Folder: writeFolder(t, map[string]string{"lock.go": panickingLock}), Race: "crash-before-expire", Offline: true}
 	built, err := lock.build(t.Context(), root)
 	require.NoError(t, err)

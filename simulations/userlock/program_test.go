@@ -15,6 +15,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/external"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
@@ -44,6 +45,7 @@ func programWith(t *testing.T, behaviour string) Lock {
 }
 
 func TestProgramIsJudgedLikeGo(t *testing.T) {
+	testlevel.Long(t)
 	conclude := func(lock Lock) Conclusion {
 		judged, err := lock.Run(t.Context(), root, nil)
 		require.NoError(t, err)
@@ -64,9 +66,7 @@ func TestProgramIsJudgedLikeGo(t *testing.T) {
 
 // Each run begins with an empty server, but the program is older, and does not load its script again.
 func TestProgramLoadsItsScriptOnce(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	for _, behaviour := range []string{"loads its script once", "loads its script at the first release"} {
 		lock := programWith(t, behaviour)
 		lock.Bounds = explorer.Bounds{}
@@ -79,9 +79,7 @@ func TestProgramLoadsItsScriptOnce(t *testing.T) {
 
 // A program sleeps in real time, so the races in which a process waits, or learns of a loss, run on a real server.
 func TestProgramInRealTime(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	server := realredis.Start(t)
 	lock := programWith(t, "complete")
 	program := external.New(lock.Program, lock.Dir)
@@ -109,9 +107,7 @@ func skipIfSlow(t *testing.T, err error) {
 
 // Some locks cannot be simulated. Without a redis-server, they are not judged.
 func TestProgramNeedsServer(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("REDIS_URL", "")
 	t.Setenv("PATH", t.TempDir())
 	for behaviour, names := range map[string]string{"renews": "GET between", "unsupported": "uses HPEXPIRE", "subscribes": "sends SUBSCRIBE"} {
@@ -125,9 +121,7 @@ func TestProgramNeedsServer(t *testing.T) {
 }
 
 func TestProgramThatRenews(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("REDIS_URL", "")
 	realredis.Start(t) // skips the test if it is not installed
 	lock := programWith(t, "renews")
@@ -156,9 +150,7 @@ func TestProgramThatRenews(t *testing.T) {
 
 // The races in real time use the lease of the lock, unless they would take too long.
 func TestProgramWithFixedLease(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	realredis.Start(t) // skips the test if it is not installed
 	lock := programWith(t, "fixed lease")
 	s := &session{request: request{Lock: lock, RealTime: "it renews"}, t: t}
@@ -186,9 +178,7 @@ func TestProgramWithFixedLease(t *testing.T) {
 
 // If the runs cannot be reproduced, the judge tries again with new processes.
 func TestProgramThatIsIrreproducibleAtFirst(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("STARTED", filepath.Join(t.TempDir(), "started"))
 	lock := programWith(t, "irreproducible at first")
 	s := &session{request: request{Lock: lock}, t: t}
@@ -215,10 +205,11 @@ func TestProgramThatCannotBeJudged(t *testing.T) {
 	} {
 		t.Run(behaviour, func(t *testing.T) {
 			t.Parallel()
-			if testing.Short() && (behaviour == "hang" || behaviour == "waits in try") {
-				t.Skip("slow")
-			}
-			if behaviour == "subscribes in vain" {
+			switch behaviour {
+			case "hang", "waits in try": // the judge waits in real time
+				testlevel.Long(t)
+			case "subscribes in vain":
+				testlevel.Long(t)
 				realredis.Start(t) // skips the test if it is not installed
 			}
 			lock := programWith(t, behaviour)

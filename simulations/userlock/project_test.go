@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/foreign"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/verdict"
 )
 
@@ -33,9 +34,7 @@ func conclude(t *testing.T, lock Lock) Conclusion {
 
 // The lock is in the folder shop. Those that count their tokens break only if each process has its own counter.
 func TestLayoutsOfProjects(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	t.Setenv("GOWORK", "")
 	for name, test := range map[string]struct {
@@ -81,9 +80,7 @@ func TestLayoutsOfProjects(t *testing.T) {
 
 // A refusal names an adapter that exists, and the command for it.
 func TestRefusalsNameTheNextStep(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	correct := lockWithToken(`"crypto/rand"`, "rand.Text()")
 	edited := func(old, new string) string { return strings.Replace(correct, old, new, 1) }

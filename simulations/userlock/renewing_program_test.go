@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
@@ -22,9 +23,7 @@ import (
 
 // The runs overlap, because they mostly sleep.
 func TestSequencesInRealTime(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	server := realredis.Start(t)
 	connect := realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}
 	play := func(t *testing.T, bug, name string) (Finding, Conclusion) {

@@ -8,6 +8,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 )
 
@@ -30,9 +31,8 @@ func TestEveryRuleHasItsOwnSchedule(t *testing.T) {
 
 // Without sequences, only a rule finds the second holder of these locks.
 func TestViolationOfRuleHasRunAndStage(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	stages := map[string]string{"plain_delete": "2", "fails_open": "1"}
 	together, err := BuildTogether(t.Context(), root, []Lock{{Folder: lockFolder("plain_delete")}, {Folder: lockFolder("fails_open")}})
 	require.NoError(t, err)

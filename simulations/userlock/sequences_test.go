@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/sequences"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
@@ -36,6 +37,9 @@ func TestViolationOfASequence(t *testing.T) {
 		"token of the process; watchdog": {4, TwoHolders},
 	} {
 		t.Run(lock, func(t *testing.T) {
+			if want.length > 2 {
+				testlevel.Normal(t)
+			}
 			c := concludeBySequences(t, lock, want.length)
 			require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
 			worst := c.Violations[0]
@@ -51,6 +55,7 @@ func TestViolationOfASequence(t *testing.T) {
 }
 
 func TestPromisesLimitTheSequences(t *testing.T) {
+	testlevel.Normal(t)
 	c := concludeBySequences(t, "watchdog; renews only once", 3, judge.BoundedWait)
 	require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Broken)
 	require.Equal(t, 3, c.Sequences[0].Length)
@@ -66,9 +71,8 @@ func TestInvalidSequenceIsRefused(t *testing.T) {
 
 // Only a sequence calls Unlock before TryLock, among the steps before the rules.
 func TestLockThatEndsTheProcessInASequence(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	source := strings.Replace(lockWithToken("\"crypto/rand\"\n\t\"log\"", "rand.Text()"),
 		"	return l.client.Eval(", "	if l.token == \"\" {\n		log.Fatal()\n	}\n	return l.client.Eval(", 1)
 	lock := Lock{Folder: writeFolder(t, map[string]string{"lock.go": source}), Length: 2, Bounds: explorer.Bounds{Expiries: noExpiry}}

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -80,9 +81,7 @@ func lockWithToken(importLine, token string) string {
 
 // Processes share no package variables, and each has its own process ID.
 func TestProcessesShareNoState(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	const module = "module example.com/shop\n\ngo 1.21\n\nrequire github.com/redis/go-redis/v9 v9.22.0\n"
 	for name, test := range map[string]struct {
@@ -122,9 +121,7 @@ func TestProcessesShareNoState(t *testing.T) {
 
 // The result names the line of the lock that ended the process.
 func TestForbiddenCalls(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	server, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
@@ -173,9 +170,8 @@ func token() int {
 }
 
 func TestFencingCounterIsNoLeftover(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	judged, err := Lock{Folder: "simulations/beyond/fenced", Bounds: explorer.Bounds{Expiries: -1}}.Run(t.Context(), root, nil)
 	require.NoError(t, err)
 	for _, f := range judged.Findings {
@@ -188,9 +184,8 @@ func TestFencingCounterIsNoLeftover(t *testing.T) {
 // The lock deletes the key of others, and a goroutine that it starts panics if Unlock fails twice. The explorer finds
 // the second problem only when it no longer looks for the first.
 func TestCrashAfterAViolation(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	dir := writeFolder(t, map[string]string{"lock.go": `package lock
 
 import (
@@ -240,9 +235,8 @@ func (l *Lock) Unlock(ctx context.Context) error {
 
 // New starts a goroutine that never ends, but only in the rule "two names".
 func TestRuleThatABubbleCannotRun(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	dir := writeFolder(t, map[string]string{"lock.go": strings.Replace(lockWithToken("\"crypto/rand\"\n\t\"strings\"", "rand.Text()"), "return &Lock{",
 		"if strings.HasSuffix(name, \", another\") {\n\t\tgo func() { select {} }()\n\t}\n\treturn &Lock{", 1)})
 	lock := Lock{Folder: dir}

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/verdict"
 )
 
@@ -24,6 +25,7 @@ func decisions(c Conclusion) []string {
 
 // In Chinese, each sentence has other words, in the parent and in the child. So a decision that reads one would differ.
 func TestVerdictDoesNotDependOnWording(t *testing.T) {
+	testlevel.Normal(t)
 	t.Cleanup(func() { i18n.Use("") })
 	const release = `return l.c.Eval(ctx, "` + releaseScript + `", []string{l.key}, l.token).Err()`
 	// Only a rule uses a second name.
@@ -35,7 +37,7 @@ func TestVerdictDoesNotDependOnWording(t *testing.T) {
 		lock    Lock
 		verdict verdict.Verdict
 		cause   cause.Cause // of the lock, or of one step
-		short   bool        // judge the lock with -short, too
+		normal  bool        // judge the lock at the normal level, too
 	}{
 		"a panic in a rule":       {inRule(`panic("no")`), verdict.Broken, cause.Panic, true},
 		"a crash in a rule":       {inRule(`go panic("no"); time.Sleep(time.Second)`), verdict.Broken, cause.Fatal, false},
@@ -51,8 +53,8 @@ func TestVerdictDoesNotDependOnWording(t *testing.T) {
 		"a program that exits": {programWith(t, "exit"), verdict.NotJudged, cause.ProgramRefused, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if testing.Short() && !test.short {
-				t.Skip("slow")
+			if !test.normal {
+				testlevel.Long(t)
 			}
 			test.lock.Bounds = explorer.Bounds{Expiries: noExpiry}
 			i18n.Use("en")
