@@ -36,34 +36,35 @@ func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
 	testlevel.Long(t)
 	withFault := explorer.Bounds{Faults: 1, Expiries: noExpiry}
 	for _, test := range []struct {
-		state, bug string
-		bounds     explorer.Bounds
+		states []string
+		bug    string
+		bounds explorer.Bounds
 	}{
-		{"breaker", "", withFault},
-		{"breaker", "plain delete", withFault},
-		{"plain delete after failures", "", withFault},
-		{"destructor", "", explorer.Bounds{}},
-		{"destructor", "plain delete", explorer.Bounds{}},
-		{"remembers the holder", "", explorer.Bounds{}},
-		{"gives up after a command", "", explorer.Bounds{Expiries: noExpiry}},
-		{"wears out", "", explorer.Bounds{}},
-		{"wears out", "plain delete", explorer.Bounds{}},
+		{[]string{"breaker", "plain delete after failures"}, "", withFault},
+		{[]string{"breaker"}, "plain delete", withFault},
+		{[]string{"destructor", "remembers the holder", "wears out"}, "", explorer.Bounds{}},
+		{[]string{"destructor", "wears out"}, "plain delete", explorer.Bounds{}},
+		{[]string{"gives up after a command"}, "", explorer.Bounds{Expiries: noExpiry}},
 	} {
-		t.Run(test.state+"; "+test.bug, func(t *testing.T) {
-			conclude := func(words string) Conclusion {
-				lock := programWith(t, limitedPrefix+words)
-				lock.Bounds = test.bounds
-				return concludeLock(t, lock)
-			}
-			stateless, c := conclude(test.bug), conclude(test.state+"; "+test.bug)
-			require.Empty(t, c.Reason)
-			require.Equal(t, test.bug == "", c.Verdict == verdict.Holds)
-			require.Equal(t, stateless.Broken, c.Broken)
-			for i, race := range c.Races {
-				require.Equal(t, stateless.Races[i].Verdict == verdict.NotJudged, race.Verdict == verdict.NotJudged, race.Race)
-			}
-			require.Equal(t, stateless.lastExploration().Schedules, c.lastExploration().Schedules)
-		})
+		conclude := func(t *testing.T, words string) Conclusion {
+			lock := programWith(t, limitedPrefix+words)
+			lock.Bounds = test.bounds
+			return concludeLock(t, lock)
+		}
+		stateless := conclude(t, test.bug)
+		for _, state := range test.states {
+			t.Run(state+"; "+test.bug, func(t *testing.T) {
+				t.Parallel()
+				c := conclude(t, state+"; "+test.bug)
+				require.Empty(t, c.Reason)
+				require.Equal(t, test.bug == "", c.Verdict == verdict.Holds)
+				require.Equal(t, stateless.Broken, c.Broken)
+				for i, race := range c.Races {
+					require.Equal(t, stateless.Races[i].Verdict == verdict.NotJudged, race.Verdict == verdict.NotJudged, race.Race)
+				}
+				require.Equal(t, stateless.lastExploration().Schedules, c.lastExploration().Schedules)
+			})
+		}
 	}
 }
 

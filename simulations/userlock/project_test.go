@@ -68,6 +68,7 @@ func TestLayoutsOfProjects(t *testing.T) {
 		"the last client in a singleton": {want: verdict.Holds, files: map[string]string{"shop/lock.go": singletonLock("shared = client")}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			dir := writeFolder(t, test.files)
 			before := listing(t, dir)
 			c := conclude(t, Lock{Folder: filepath.Join(dir, "shop")})
@@ -95,6 +96,7 @@ func TestRefusalsNameTheNextStep(t *testing.T) {
 		"a flag": {edited(`"fmt"`, `"fmt"; "flag"`) + "\nvar verbose = flag.Bool(\"verbose\", false, \"\")\n", "registers a name", foreign.ProgramAdapter, asProgram},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			dir := writeFolder(t, map[string]string{"lock/lock.go": test.lock})
 			c := conclude(t, Lock{Folder: "lock", Dir: dir})
 			require.Equal(t, verdict.NotJudged, c.Verdict, c.Crash)

@@ -101,6 +101,7 @@ func TestProcessesShareNoState(t *testing.T) {
 			"write.go": "\ufeffpackage lock\n\nimport \"os\"\n\nfunc init() { _ = os.WriteFile(\"lock.pid\", nil, 0o600) }\n"}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			dir := writeFolder(t, test.files)
 			before := listing(t, dir)
 			lock := Lock{Folder: filepath.Join(dir, test.folder)}
@@ -125,7 +126,7 @@ func TestForbiddenCalls(t *testing.T) {
 	t.Setenv("GOPROXY", "off")
 	server, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	defer server.Close()
+	t.Cleanup(func() { server.Close() })
 	var connected atomic.Bool
 	go func() {
 		if _, err := server.Accept(); err == nil {
@@ -142,6 +143,7 @@ func TestForbiddenCalls(t *testing.T) {
 		"a panic":   {call: `go panic("no")`, crash: "more.go:13, in token:\npanic: no"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			dir := writeFolder(t, map[string]string{"lock.go": lockWithToken("", "token()"), "more.go": `package lock
 
 import (
