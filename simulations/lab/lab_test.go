@@ -53,15 +53,17 @@ func requireReadable(t *testing.T, text string) {
 func TestLessons(t *testing.T) {
 	for _, stage := range []string{"1", "2", "3", "4", "5"} {
 		t.Run(stage, func(t *testing.T) {
-			first, lab := newLab(t).run(nil, "lesson", stage), newLab(t)
-			require.Equal(t, first, lab.run(nil, "lesson", stage), "every run must print the same")
-
-			require.NotContains(t, first, "\x1b")
+			text := newLab(t).showLesson(stage, "")
+			require.NotContains(t, text, "\x1b")
 			for _, word := range []string{"BROKEN", "holds", "make "} {
-				require.Contains(t, first, word)
+				require.Contains(t, text, word)
 			}
+
+			lab := newLab(t)
 			require.NoError(t, lab.Run([]string{"lesson", stage}, true))
-			require.Contains(t, lab.out.String(), "\x1b[31m")
+			inColour := lab.out.String()
+			require.Contains(t, inColour, "\x1b[31m")
+			require.Equal(t, inColour, lab.showLesson(stage, ""), "every run must print the same")
 		})
 	}
 }

@@ -71,6 +71,11 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	if err != nil {
 		return err
 	}
+	return l.printParts(folder, page, show, text)
+}
+
+// printParts is printLesson for a page whose runs are already in text.
+func (l *Lab) printParts(folder, page, show, text string) error {
 	text, optional, hasOptional := strings.Cut(commands.ForCaller(text), more)
 	problem, solution, _ := strings.Cut(text, yourTurn)
 	if show == "more" && !hasOptional {

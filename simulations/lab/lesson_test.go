@@ -2,6 +2,7 @@ package lab
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -83,13 +84,31 @@ func inBothLanguages(t *testing.T, test func(t *testing.T, lab testLab)) {
 	}
 }
 
+// lessonTexts has the lessons with their runs, by stage and language. Tests share them, because the runs take time.
+var lessonTexts = map[[2]string]string{}
+
+// showLesson returns what the lesson of a stage prints. Only the first call for a stage and a language runs its races.
+func (l testLab) showLesson(stage, show string) string {
+	l.T.Helper()
+	folder, err := l.stageFolder(stage)
+	require.NoError(l.T, err)
+	key := [2]string{stage, cmp.Or(l.Language, "en")}
+	if lessonTexts[key] == "" {
+		lessonTexts[key], err = l.lessonText(folder, "README.md", false)
+		require.NoError(l.T, err)
+	}
+	l.out.Reset()
+	require.NoError(l.T, l.printParts(folder, "README.md", show, lessonTexts[key]))
+	return l.out.String()
+}
+
 // A lesson shows one race twice, and ends with the next command. Everything else is in its optional part.
 func TestLessonsHaveOneIdea(t *testing.T) {
 	heading := regexp.MustCompile(`(?m)^  ([a-z-]+)(?: on |（).* (BROKEN|holds|未通过|通过)$`)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		for i, next := range []string{"stage2", "stage3", "stage4", "stage5", "shop"} {
 			stage := fmt.Sprint(i + 1)
-			text, optional := lab.run(nil, "lesson", stage), lab.run(nil, "lesson", stage, "more")
+			text, optional := lab.showLesson(stage, ""), lab.showLesson(stage, "more")
 
 			races := heading.FindAllStringSubmatch(text, -1)
 			require.Len(t, races, 2, "lesson %s", stage)
@@ -99,6 +118,7 @@ func TestLessonsHaveOneIdea(t *testing.T) {
 			require.Contains(t, text, "make stage"+stage+" SHOW=more")
 			require.NotContains(t, optional, "make exercise")
 			for _, part := range []string{text, optional} {
+				requireReadable(t, part)
 				require.True(t, strings.HasSuffix(part, "make "+next+"\n"), part)
 				require.NotRegexp(t, `</?details>|<!--|-->`, part, "that is for a browser")
 			}
@@ -115,13 +135,17 @@ func TestLessonsWithoutAnOptionalPart(t *testing.T) {
 	})
 }
 
-// readLesson returns what a terminal of 80x24 shows to a reader who types these lines.
-func (l testLab) readLesson(stage, typed string) string {
+// useTerminal sends the output to a terminal of 80x24, whose reader types these lines.
+func (l testLab) useTerminal(typed string) {
 	l.out.Reset()
 	l.pager = &terminal.Pager{Out: l.out, In: bufio.NewReader(strings.NewReader(typed)), Columns: 80, Rows: 24, Prompt: prompt}
 	l.Out = l.pager
-	require.NoError(l.T, l.lesson(arguments{number: stage}))
-	return l.out.String()
+}
+
+// readLesson returns what the terminal shows to a reader who types these lines.
+func (l testLab) readLesson(stage, typed string) string {
+	l.useTerminal(typed)
+	return l.showLesson(stage, "")
 }
 
 func TestEnterDoesNotRevealTheSolution(t *testing.T) {
@@ -136,7 +160,9 @@ func TestEnterDoesNotRevealTheSolution(t *testing.T) {
 			toTheQuestion := enters[:strings.Count(screen, prompt)]
 			require.Contains(t, lab.readLesson(stage, toTheQuestion+"S\r\n"+enters), "SHOW=more", "s shows the rest")
 		}
-		require.Contains(t, lab.readLesson("0", enters), "make stage1", "stage 0 has no exercise")
+		lab.useTerminal(enters)
+		require.NoError(t, lab.lesson(arguments{number: "0"}))
+		require.Contains(t, lab.out.String(), "make stage1", "stage 0 has no exercise")
 	})
 }
 
@@ -157,7 +183,7 @@ func TestLesson4ShowsTheRunOfItsExercise(t *testing.T) {
 		t.Skip("slow")
 	}
 	lab := newLab(t)
-	timeline := regexp.MustCompile(`(?s)clock A.*?<- too late`).FindString(lab.run(nil, "lesson", "4"))
+	timeline := regexp.MustCompile(`(?s)clock A.*?<- too late`).FindString(lab.showLesson("4", ""))
 	require.NotEmpty(t, timeline)
 	starter, err := lab.exerciseStart([]string{"4"})
 	require.NoError(t, err)
