@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
@@ -124,9 +125,7 @@ func TestLongResultsFitTheScreen(t *testing.T) {
 
 // A starter fails with a timeline, and an answer has the longest list of checks.
 func TestStartersAndAnswersFitTheScreen(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	lab := newLab(t)
 	versions := func(e workshop.Exercise) []userlock.Files {
 		starter, noStarter := e.Starter(lab.Root)

@@ -18,15 +18,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/excerpt"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/workshop"
 )
 
 // copyLab returns a lab on a copy of the repository with the starter of every exercise, because the
 // repository itself may have a reader's solutions. All tests share one copy, for the cache of go build.
 func copyLab(t *testing.T) testLab {
-	if testing.Short() {
-		t.Skip("slow: the copy has to be compiled")
-	}
+	testlevel.Long(t) // the copy has to be compiled
 	lab := newLab(t)
 	root, err := copied()
 	require.NoError(t, err)

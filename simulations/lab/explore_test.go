@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/verdict"
 )
 
@@ -49,9 +50,7 @@ func TestReplayCommandSetsActors(t *testing.T) {
 
 // The short explorations that the warning recommends must end.
 func TestWarnOfDuration(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	subject, bounds, err := parseExploration(arguments{stage: "quorum"})
 	require.NoError(t, err)
 	require.Contains(t, warnOfDuration(subject, bounds), "make explore STAGE=quorum EXPIRIES=0\n")

@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 var growthRow = regexp.MustCompile(`(?m)^\| ([3-5]) \| ([2-4]) \| (.*) \|$`)
@@ -23,9 +24,7 @@ var measuredFaults = regexp.MustCompile("the faults `([a-z]+)`")
 // The design page has a copy of what make growth prints, because it takes minutes. This test repeats the explorations that take
 // less than a second.
 func TestGrowthTableIsUpToDate(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	const quick = 1000 // states
 	page, err := os.ReadFile("../docs/explorer-design.md")
 	require.NoError(t, err)

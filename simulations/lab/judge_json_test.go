@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
@@ -34,9 +35,7 @@ func addNames(names map[string]bool, value any) {
 }
 
 func TestJudgeAsJSON(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	document, err := os.ReadFile("../docs/judge-json.md")
 	require.NoError(t, err)
 	writeLock := func(text string) string {

@@ -9,12 +9,14 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
 
 func TestJudgeOutput(t *testing.T) {
+	testlevel.Normal(t)
 	lab := labWithBuiltStages(t)
 	text := lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0")
 	golden.Require(t, "judge", text+"\n"+lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0", "", "", "", "all"))
@@ -36,6 +38,7 @@ func TestJudgeRefusesBadInputWithStatus2(t *testing.T) {
 
 // The reason why a lock cannot be judged is one sentence in the language of the output.
 func TestJudgeExplainsAWrongFolder(t *testing.T) {
+	testlevel.Normal(t)
 	t.Cleanup(func() { i18n.Use("") })
 	lab := newLab(t)
 	text := ""

@@ -15,6 +15,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/terminal"
 )
 
@@ -127,6 +128,7 @@ func TestLessonsHaveOneIdea(t *testing.T) {
 }
 
 func TestLessonsWithoutAnOptionalPart(t *testing.T) {
+	testlevel.Normal(t)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		for _, args := range [][]string{{"lesson", "0", "more"}, {"shop", "SHOW=more"}} {
 			require.ErrorIs(t, lab.Run(args, false), errNoOptionalPart)
@@ -179,9 +181,7 @@ func TestNoPauseFollowsTheHeadingOfARace(t *testing.T) {
 
 // Lesson 4 does not run the exercise, but a lock of its own that behaves like the starter.
 func TestLesson4ShowsTheRunOfItsExercise(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	lab := newLab(t)
 	timeline := regexp.MustCompile(`(?s)clock A.*?<- too late`).FindString(lab.showLesson("4", ""))
 	require.NotEmpty(t, timeline)

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/terminal"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -92,6 +93,7 @@ func (l *learner) changed(number int) bool {
 }
 
 func TestNextLeadsThroughTheCourse(t *testing.T) {
+	testlevel.Normal(t)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		l := newLearner(t, lab)
 		require.Contains(t, l.next(nil), "sync.Mutex")
@@ -103,8 +105,8 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 			if s.exercise == nil {
 				continue
 			}
-			if testing.Short() && s.lesson == paymentLesson {
-				return // this lesson builds its starter
+			if !testlevel.IsLong() && s.lesson == paymentLesson {
+				return // this lesson builds its starter, and with it the copy of the lab
 			}
 			e := *s.exercise
 			path = append(path, e.Number)

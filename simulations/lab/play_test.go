@@ -7,9 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/game"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 func TestPlayExitStatus(t *testing.T) {
+	testlevel.Normal(t)
 	for moves, end := range map[string]error{
 		"AAAtBA": nil, "aaatba": nil, "aaaabbbb": exitStatus(game.AllDone), "aaa": exitStatus(game.Left), "acbc": exitStatus(game.Left),
 	} {
@@ -37,9 +39,7 @@ func TestReplayCommandOfAGameWithThreePromises(t *testing.T) {
 }
 
 func TestPlayLockInAFolder(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	won := newLab(t).run(nil, "play-lock", "stage2_owner_token", "AAAtBA")
 	require.Contains(t, won, "owner-only")
 	require.Contains(t, won, "make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA\n")

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // requireReplays runs a command that breaks a lock, and then each replay command that it has printed.
@@ -23,6 +25,7 @@ func requireReplays(t *testing.T, lab testLab, want error, command string) (outp
 }
 
 func TestSchedulesOfExplorationsReplay(t *testing.T) {
+	testlevel.Normal(t)
 	for _, stage := range []string{"1", "2"} {
 		for _, bounds := range []string{"", "ACTORS=3 FAULTS=1", "FAULTS=2"} {
 			for _, sample := range []string{"", " SAMPLE=1m"} {
@@ -40,9 +43,7 @@ func TestSchedulesOfGamesReplay(t *testing.T) {
 }
 
 func TestSchedulesOfALockInAFolderReplay(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	requireReplays(t, newLab(t), nil, "play LOCK=simulations/articles/exercise_self_compare MOVES=AAtBkAsAAA FAULTS=2")
 
 	lab := labWithBuiltStages(t)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/report"
 	"redislocklab/simulations/userlock"
@@ -17,9 +18,7 @@ import (
 
 // The page about a lock opens with its violation, and shows the lines that cause it.
 func TestReportLock(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	page := func(folder string) report.Page {
 		lab := labWithBuiltStages(t)
 		lock, err := parseLock(arguments{lock: folder, actors: "2", expiries: "1", faults: "0"})

@@ -26,6 +26,14 @@ func TestStage0(t *testing.T) {
 	}
 }
 
+func TestShopLessons(t *testing.T) {
+	for lesson, exercise := range map[string]string{"shop": "10", paymentLesson: "15", jobLesson: "16"} {
+		t.Run(lesson, func(t *testing.T) {
+			require.Contains(t, newLab(t).run(nil, lesson), "make exercise"+exercise)
+		})
+	}
+}
+
 // The only code before the question is Sell, which has no lock, or a starter.
 func TestShopLessonsAskBeforeTheyAnswer(t *testing.T) {
 	root := newLab(t).Root

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/internal/waiters"
 )
 
@@ -24,6 +25,7 @@ func TestEveryLockHasASourceFolder(t *testing.T) {
 }
 
 func TestRestoringAStageKeepsItsExercise(t *testing.T) {
+	testlevel.Long(t)
 	const script, exercise = "stage3_lua/unlock.lua", "stage3_lua/exercise/lock.go"
 	lab := &Lab{Root: t.TempDir()}
 	require.NoError(t, os.CopyFS(lab.Root, fstest.MapFS{script: {Data: []byte("original")}, exercise: {Data: []byte("starter")}}))
