@@ -9,6 +9,8 @@ import (
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // completeAdapter has every call, and no client. The name of the lock says how it behaves.
@@ -54,9 +56,7 @@ func newLabLock(name string) labLock {
 
 // The runner needs no module, and works in a project for an old Go.
 func TestRunnerAnswersEveryCall(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	dir := lockFolder(t, map[string]string{"lock.go": "", "go.mod": "module shop\n\ngo 1.16\n", "adapter.go": completeAdapter})
 	path, err := Lock{Root: root, Folder: dir}.BuildAdapter(t.Context(), "adapter.go", t.TempDir())

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 const (
@@ -64,9 +66,7 @@ func editedLock(old, new string) map[string]string {
 
 // A lock that cannot be judged is refused in one sentence, before anything runs.
 func TestRefusals(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	for name, test := range map[string]struct {
 		files map[string]string
@@ -118,6 +118,7 @@ func TestRefusals(t *testing.T) {
 		"an invalid go.mod":       {files: map[string]string{"go.mod": "modul x\n"}, cause: compilerError, names: "theirs/go.mod:1: unknown directive: modul"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			dir := lockFolder(t, test.files)
 			lock := Lock{Root: root, Folder: filepath.Join(dir, test.path)}
 			_, err := lock.Build(t.Context(), t.TempDir())
@@ -132,9 +133,7 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestFailedDownloadIsNoCompilerError(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	disconnects := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }))
 	defer disconnects.Close()
 	empty := httptest.NewServer(http.NotFoundHandler())

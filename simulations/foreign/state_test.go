@@ -5,13 +5,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // A package is rebuilt for each process if its variables can differ between processes.
 func TestFindState(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	t.Setenv("GOPROXY", "off")
 	var judge *judgePackages
 	for declaration, perProcess := range map[string]bool{

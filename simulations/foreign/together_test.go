@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // One lock ends the process before its tests begin. The others can be judged only if they are built alone.
 func TestProgramWithSeveralLocksMustStart(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	lock := func(more string) Lock {
 		return Lock{Root: root, Folder: root + "/stage1_setnx", Files: map[string][]byte{"lock.go": []byte(plainLock + more)}}
 	}

@@ -8,11 +8,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 func TestExploreInAnotherModule(t *testing.T) {
-	if testing.Short() || runtime.GOOS == "windows" {
-		t.Skip("slow, and needs sh")
+	testlevel.Long(t)
+	if runtime.GOOS == "windows" {
+		t.Skip("needs sh")
 	}
 	run := newModule(t, "tickets")
 	output := run("go", "test", "-count=2", "-v")

@@ -10,13 +10,13 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // The module in testdata uses this package as the README describes it.
 func TestInAnotherModule(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	command := newModule(t, "shop")
 	run := func(args ...string) string { return command("go", args...) }
 	output := run("test", "-count=1", "-v", "./...")
@@ -49,9 +49,7 @@ func TestInAnotherModule(t *testing.T) {
 
 // With a vendor folder, the source code of the lab is there too, and no module is downloaded.
 func TestInVendorFolder(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	command := newModule(t, "shop")
 	require.Empty(t, command("go", "mod", "vendor"))
 	t.Setenv("GOPROXY", "off")

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // chromium is a browser with one tab, which a test controls through a pipe with the DevTools protocol.
@@ -36,12 +38,10 @@ type message struct {
 
 type object map[string]any
 
-// startChromium skips the test with -short, or if chromium is not installed. With REQUIRE_CHROMIUM, a missing
+// startChromium skips the test below the long level, or if chromium is not installed. With REQUIRE_CHROMIUM, a missing
 // browser fails the test.
 func startChromium(t *testing.T) *chromium {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	program, err := exec.LookPath("chromium-headless-shell") // the same engine without a user interface, which is faster
 	if err != nil {
 		program, err = exec.LookPath("chromium")

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/report"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -22,9 +23,7 @@ import (
 var cachedPage report.Page
 
 func completePage(t *testing.T) report.Page {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	if cachedPage.Tables == nil {
 		cachedPage = report.Lab(t)
 	}

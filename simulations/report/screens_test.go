@@ -13,7 +13,7 @@ var screens = flag.String("screens", "", "the folder for the screenshots of Test
 
 // TestScreens takes screenshots of the page:
 //
-//	go test ./simulations/report -run TestScreens -args -screens /tmp/screens
+//	go test -tags long ./simulations/report -run TestScreens -args -screens /tmp/screens
 func TestScreens(t *testing.T) {
 	if *screens == "" {
 		t.Skip("it needs a folder: -args -screens FOLDER")
