@@ -26,7 +26,9 @@ type breakingConn struct {
 func (c breakingConn) Read(data []byte) (int, error) {
 	n, err := c.Conn.Read(data)
 	if c.replies.Add(-1) == 0 {
-		time.Sleep(20 * time.Millisecond) // the server executes the rest of a pipeline
+		// The server executes the rest of a pipeline before it closes its side.
+		_ = c.Conn.(*net.TCPConn).CloseWrite()
+		_, _ = io.Copy(io.Discard, c.Conn)
 		return 0, io.EOF
 	}
 	return n, err
