@@ -7,14 +7,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
 
 // If the key shows the owner, the judge comes to the same verdict without looking at the key.
 func TestAdmissionAgreesWithKey(t *testing.T) {
-	for _, stage := range simulations.Stages() {
+	for _, stage := range testedStages() {
 		byKey := Explore(t, stage, Bounds{})
 		stage.Admission = new(locks.Admission)
 		byAdmission := Explore(t, stage, Bounds{})
@@ -26,6 +26,7 @@ func TestAdmissionAgreesWithKey(t *testing.T) {
 
 // The judge's own attempts to acquire the lock start a watchdog, too. It ends when Redis says that the lock was released.
 func TestAttemptsOfTheJudgeLeaveNothingBehind(t *testing.T) {
+	testlevel.Normal(t)
 	subject := lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		n, err := l.Attempt(ctx, ttl)
 		if n > 0 {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
 )
@@ -15,6 +16,7 @@ import (
 // A command that Redis blocks ends some time after it was sent, not after the process wanted to send it. So
 // a state must include when it was sent.
 func TestReductionsWithBlockedCommands(t *testing.T) {
+	testlevel.Normal(t)
 	lock := toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
 		for ctx.Err() == nil {
 			if n, err := l.Ask(context.WithoutCancel(ctx), ttl); n > 0 || err != nil {

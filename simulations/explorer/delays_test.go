@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
 	"redislocklab/simulations/trace"
@@ -102,9 +103,10 @@ func TestKeyOfALateRequestMustExpire(t *testing.T) {
 }
 
 func TestStagesHoldWithDelays(t *testing.T) {
+	testlevel.Normal(t)
 	stages := simulations.Stages()[2:]
-	if testing.Short() {
-		stages = stages[:1]
+	if !testlevel.IsLong() {
+		stages = stages[:2]
 	}
 	for _, stage := range stages {
 		report := Explore(t, stage, Bounds{Faults: 1, OnlyFaults: faults.Delays.Letters()})
@@ -114,9 +116,7 @@ func TestStagesHoldWithDelays(t *testing.T) {
 
 // If a state lacks something that a late request depends on, equal states have different successors.
 func TestLateRequestsLeadToTheExpectedStates(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	e := newExplorer(t, simulations.Stages()[2], Bounds{Faults: 2}, reduced)
 	require.Equal(t, verdict.Holds, e.explore(t, nil).Verdict)
 	require.True(t, e.cacheTransitions, "a path has led to another state than expected")
@@ -124,8 +124,9 @@ func TestLateRequestsLeadToTheExpectedStates(t *testing.T) {
 
 // With all faults together, most locks have too many schedules for TestReductionsHideNoViolation.
 func TestReductionsWithDelays(t *testing.T) {
+	testlevel.Normal(t)
 	subjects, maxSchedules := simulations.Stages()[1:], 300
-	if testing.Short() {
+	if !testlevel.IsLong() {
 		subjects, maxSchedules = subjects[2:3], 60
 	} else {
 		for n := range 6 {

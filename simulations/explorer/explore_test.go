@@ -14,11 +14,20 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
+
+// testedStages returns the first three stages at the quick level, because the others have many more schedules.
+func testedStages() []locks.Subject {
+	if testing.Short() {
+		return simulations.Stages()[:3]
+	}
+	return simulations.Stages()
+}
 
 // The reported counterexamples are the simplest ones: an unlock after the lease has ended, and one that
 // is paused between its GET and its DEL.
@@ -67,9 +76,7 @@ func TestExploreHolds(t *testing.T) {
 }
 
 func TestReductionsChangeNoResult(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	all := simulations.Stages()
 	requireSameWithoutReductions(t, all[0], Bounds{})
 	requireSameWithoutReductions(t, all[1], Bounds{})
@@ -97,7 +104,7 @@ func requireSameWithoutReductions(t *testing.T, subject locks.Subject, bounds Bo
 
 // The result does not depend on the machine, or on what runs at the same time.
 func TestExploreIsReproducible(t *testing.T) {
-	for _, stage := range simulations.Stages() {
+	for _, stage := range testedStages() {
 		first := Explore(t, stage, Bounds{Expiries: 2})
 		require.Equal(t, first, Explore(t, stage, Bounds{Expiries: 2}), stage.Name)
 	}
@@ -124,6 +131,7 @@ func TestExploreChecksTheRequestedPromises(t *testing.T) {
 // A reply is lost, and Unlock is called again: stage 3 returns "not held", although its first call has
 // released the lock. From stage 4 on, a receipt key records the release.
 func TestExploreHonestAfterALostReply(t *testing.T) {
+	testlevel.Normal(t)
 	bounds := Bounds{Expiries: -1, Faults: 1, Check: []judge.Invariant{judge.Honest}}
 	for i, want := range []verdict.Verdict{verdict.Broken, verdict.Broken, verdict.Broken, verdict.Holds, verdict.Holds} {
 		require.Equal(t, want, Explore(t, simulations.Stages()[i], bounds).Verdict, simulations.Stages()[i].Name)

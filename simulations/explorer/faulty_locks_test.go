@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
 	"redislocklab/simulations/trace"
@@ -71,9 +72,7 @@ func TestExploreFaultyLocks(t *testing.T) {
 // The history in a state must include replies of any type, and what a process does after the end of its
 // program.
 func TestReductionsWithUnusualHistories(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	sleepsLonger := toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
 		ctx = context.WithoutCancel(ctx)
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {

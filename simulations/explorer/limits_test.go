@@ -6,11 +6,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/verdict"
 )
 
 // A limit ends an exploration at the same point each time, whatever else the machine does.
 func TestLimitsOfTheWork(t *testing.T) {
+	testlevel.Normal(t)
 	subject := simulations.Stages()[2]
 	all := Explore(t, subject, Bounds{Faults: 1})
 	require.Equal(t, verdict.Holds, all.Verdict)

@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/toy"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -90,9 +91,7 @@ func (w want) require(t *testing.T, report verdict.Report) {
 var lockVariants = slices.Concat(keyVariants, commandVariants, waitVariants, renewalVariants)
 
 func TestExploreLockVariants(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	for _, test := range lockVariants {
 		t.Run(test.name, func(t *testing.T) {
 			subject := test.lock.Subject()
@@ -113,9 +112,7 @@ func TestExploreLockVariants(t *testing.T) {
 
 // A lock also keeps its promises if the explorer does not use all of its methods.
 func TestLocksHoldWithFewerMethods(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	for _, stage := range beyond.Columns()[2:6] { // a quorum takes minutes
 		for _, methods := range []toy.Offers{{}, {Waits: true}, {Tells: true}, {Fences: true}} {
 			t.Run(fmt.Sprintf("%s/%+v", stage.Name, methods), func(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/toy"
@@ -59,6 +60,7 @@ func (l *messageLock) Unlock(ctx context.Context) error {
 
 // States with different messages must not merge, although the messages are similar.
 func TestReductionsWithSimilarMessages(t *testing.T) {
+	testlevel.Normal(t)
 	long := strings.Repeat("x", 600)
 	for name, messages := range map[string][2]string{
 		"7 characters":   {"release", "recover"},
@@ -148,9 +150,7 @@ func (q *queueLock) Unlock(ctx context.Context) error {
 
 // A crashed process has no subscription. If it crashes after it was woken, the others wait for one TTL at most.
 func TestExploreCrashedSubscribers(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	for name, q := range map[string]queueLock{"subscription for each wait": {}, "subscription until Unlock": {staysSubscribed: true}, "PTTL after each refusal": {usesPTTL: true}} {
 		t.Run(name, func(t *testing.T) {
 			subject := toy.Only(locks.Subject{Name: "queue", New: func(client redis.UniversalClient, name string) locks.Locker {

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -16,6 +17,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -43,6 +45,7 @@ type finding struct {
 // All mutants are packages of one temporary module, so that the compiler and the linker, which are slower
 // than the explorer, run once.
 func TestExplorerCatchesMutants(t *testing.T) {
+	testlevel.Normal(t)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	module := t.TempDir()
@@ -50,7 +53,7 @@ func TestExplorerCatchesMutants(t *testing.T) {
 
 	imports, calls := "", ""
 	selected := mutants
-	if testing.Short() { // one for each promise
+	if !testlevel.IsLong() { // one for each promise
 		selected = slices.Clone(mutants)
 		slices.SortStableFunc(selected, func(a, b mutant) int { return cmp.Compare(a.breaks, b.breaks) })
 		selected = slices.CompactFunc(selected, func(a, b mutant) bool { return a.breaks == b.breaks })
@@ -144,7 +147,7 @@ func writeModule(t *testing.T, module, root string) {
 	goMod := read(t, root, "go.mod")
 	require.Contains(t, goMod, "module redislocklab\n")
 	write(t, module, "go.mod", strings.Replace(goMod, "module redislocklab\n", "module mutants\n", 1)+
-		"\nrequire redislocklab v0.0.0\n\nreplace redislocklab => "+root+"\n")
+		"\nrequire redislocklab v0.0.0\n\nreplace redislocklab => "+strconv.Quote(root)+"\n")
 	write(t, module, "go.sum", read(t, root, "go.sum"))
 }
 

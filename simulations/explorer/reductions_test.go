@@ -9,6 +9,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/toy"
@@ -29,10 +30,10 @@ func TestReductionsHideNoViolation(t *testing.T) {
 	for n := range 20 {
 		subjects = append(subjects, toy.Random(n))
 	}
-	maxSchedules := 300
-	if testing.Short() {
-		subjects, maxSchedules = simulations.Stages(), 50
+	if !testlevel.IsLong() {
+		subjects = testedStages()
 	}
+	maxSchedules := testlevel.Choose(50, 300, 300)
 	for _, subject := range subjects {
 		t.Run(subject.Name, func(t *testing.T) {
 			if !sameWithoutReductions(t, subject, Bounds{}, maxSchedules) { // and there are more with other bounds

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/toy"
 	"redislocklab/simulations/trace"
@@ -84,6 +85,7 @@ func TestReplayRenewalAfterALostUnlock(t *testing.T) {
 
 // Each renewal adds to the lease. The violation needs a renewal, and then a crash.
 func TestExploreIncludesCrashesAfterARenewal(t *testing.T) {
+	testlevel.Normal(t)
 	for _, wait := range []string{"", "half a lease"} {
 		for _, tell := range []string{"", "in time"} {
 			lock := toy.Parts{Take: "SET NX GET", Token: "kept after an error", Wait: wait, Renew: "adds", Tell: tell}.Subject()

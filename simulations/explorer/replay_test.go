@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/locks"
 )
 
@@ -42,10 +43,7 @@ func TestReplayerEqualsSingleReplays(t *testing.T) {
 
 // A replay knows neither the expiries nor the faults that a game allowed, and must still show the same run.
 func TestRandomGamesReplay(t *testing.T) {
-	games := 60
-	if testing.Short() {
-		games = 5
-	}
+	games := testlevel.Choose(1, 10, 60)
 	for seed, subject := range slices.Concat(simulations.Stages(), articles.Subjects()) {
 		random, replayer := rand.New(rand.NewPCG(uint64(seed), 0)), NewReplayer(subject)
 		for range games {

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -24,6 +25,7 @@ func TestSampleFindsViolations(t *testing.T) {
 }
 
 func TestSampleNeverHolds(t *testing.T) {
+	testlevel.Normal(t)
 	bounds := Bounds{Actors: 2, Expiries: -1}
 	sample := func() Sampled {
 		return Sample(t, simulations.Stages()[4], bounds, func(runs int) bool { return runs < 300 })
@@ -38,6 +40,7 @@ func TestSampleNeverHolds(t *testing.T) {
 }
 
 func TestSampleIgnoresOnlyTheGivenPromises(t *testing.T) {
+	testlevel.Normal(t)
 	sample := func(ignored judge.Invariant) verdict.Verdict {
 		bounds := Bounds{Ignore: []judge.Invariant{ignored}}
 		return Sample(t, simulations.Stages()[0], bounds, func(runs int) bool { return runs < 200 }).Verdict

@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -14,13 +13,10 @@ import (
 
 // Each path through the graph is a schedule, with the same events and the same end.
 func TestStateGraphEqualsReplays(t *testing.T) {
-	for i, subject := range simulations.Stages() {
+	for _, subject := range testedStages() {
 		bounds := Bounds{Check: []judge.Invariant{judge.OwnerOnly, judge.Exclusion}}
 		states := StateGraph(t, subject, bounds)
 		t.Logf("%s: %d states", subject.Name, len(states))
-		if testing.Short() && i > 2 {
-			break
-		}
 		for _, prefer := range []string{"A", "B", "t"} {
 			at, schedule, events := 0, "", trace.Trace{}
 			for len(states[at].Steps) > 0 && len(schedule) < 40 {

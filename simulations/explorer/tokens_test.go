@@ -9,6 +9,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -20,6 +21,7 @@ func unlockWithDEL(ctx context.Context, l *lock) error {
 // The explorer must recognize random tokens of any type as such: otherwise no run can be repeated. The lock
 // deletes keys of other processes.
 func TestExploreWithAnyTypeOfToken(t *testing.T) {
+	testlevel.Normal(t)
 	for name, token := range map[string]func() any{
 		"hexadecimal":  func() any { return fmt.Sprintf("%016x%010x", rand.Uint64(), rand.Uint32()) },
 		"number":       func() any { return rand.Int64() },

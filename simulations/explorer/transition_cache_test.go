@@ -14,6 +14,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/toy"
@@ -25,8 +26,8 @@ import (
 // executes every transition.
 func TestTransitionCachePredictsTheSameGraph(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2)) // with concurrent workers, wherever it runs
-	subjects := simulations.Stages()[2:4]
-	if !testing.Short() {
+	subjects := simulations.Stages()[2:testlevel.Choose(3, 4, 4)]
+	if testlevel.IsLong() {
 		for n := range 5 {
 			subjects = append(subjects, toy.Random(n))
 		}
@@ -84,9 +85,7 @@ func TestHistoryIncludesMessages(t *testing.T) {
 
 // If one of these parts is missing, TestTransitionCachePredictsTheSameGraph must fail.
 func TestTransitionCacheNeedsEachPart(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	for name, m := range map[string]struct{ old, new string }{
 		"no prediction where time passes": {"x.any(blocked) &&", "false &&"},
 		"shared state":                    {"text := s.appendShared(append(make([]byte, 0, maxKeyText), step...))", "text := []byte(step)"},
@@ -101,7 +100,7 @@ func TestTransitionCacheNeedsEachPart(t *testing.T) {
 	}
 }
 
-// testWithEdit runs a test of this package after an edit to one of its files.
+// testWithEdit runs a test of this package at the long level, after an edit to one of its files.
 func testWithEdit(t *testing.T, file, old, new, test string) (output string, err error) {
 	t.Helper()
 	path, err := filepath.Abs(file)
@@ -115,6 +114,7 @@ func testWithEdit(t *testing.T, file, old, new, test string) (output string, err
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(overlay, replace, 0o644))
 
-	printed, err := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-run", "^"+test+"$", ".").CombinedOutput()
+	goTest := exec.CommandContext(t.Context(), "go", "test", "-tags=long", "-vet=off", "-overlay", overlay, "-run", "^"+test+"$", ".")
+	printed, err := goTest.CombinedOutput()
 	return string(printed), err
 }

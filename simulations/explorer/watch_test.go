@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/toy"
 	"redislocklab/simulations/verdict"
@@ -38,6 +39,7 @@ func watchingLock(before func(ctx context.Context, l *toy.Locker) error, others 
 // EXEC fails if a watched key was written since WATCH, even if its value is the old one again. So a state must
 // include that, and another process can change it by a step that is local otherwise.
 func TestReductionsWithWatch(t *testing.T) {
+	testlevel.Normal(t)
 	lock := watchingLock(func(context.Context, *toy.Locker) error { return nil })
 	requireSameWithoutReductions(t, lock, Bounds{})
 	requireSameWithoutReductions(t, lock, Bounds{Actors: 1, Faults: 1})
@@ -49,9 +51,7 @@ func TestReductionsWithWatch(t *testing.T) {
 
 // EXEC also fails after a write that changes nothing, and does not fail after a write to another key.
 func TestReductionsWithWatchAndWritesThatChangeNothing(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	for _, watched := range []string{"counter", "another"} {
 		lock := watchingLock(func(ctx context.Context, l *toy.Locker) error {
 			return l.Client.Set(ctx, "counter", "same", 0).Err()
