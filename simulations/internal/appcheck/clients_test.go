@@ -10,9 +10,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 func TestClientOfAnotherProcess(t *testing.T) {
+	testlevel.Normal(t)
 	for name, send := range map[string]function{
 		"with the context":    func(ctx context.Context, c *redis.Client) { c.Incr(ctx, "n") },
 		"without the context": func(_ context.Context, c *redis.Client) { c.Incr(context.Background(), "n") },
@@ -54,6 +56,7 @@ func TestClientOfAnotherProcess(t *testing.T) {
 }
 
 func TestSharedClientHidesNoBug(t *testing.T) {
+	testlevel.Normal(t)
 	increments := func(after time.Duration) function {
 		return func(ctx context.Context, client *redis.Client) {
 			time.Sleep(after)

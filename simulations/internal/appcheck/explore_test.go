@@ -11,6 +11,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 type function = func(ctx context.Context, client *redis.Client)
@@ -48,7 +50,7 @@ func orders(left []int, last, preemptions int) (all []string) {
 
 // The processes look alike, and their steps change nothing that the explorer can see.
 func TestEveryInterleavingIsTriedOnce(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range testlevel.Choose[uint64](4, 12, 12) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		lengths := make([]int, 2+seed%3)
 		for i := range lengths {
@@ -99,6 +101,7 @@ func TestGoroutinesOfOneProcessInterleave(t *testing.T) {
 }
 
 func TestTimelineHasKeysValuesAndLines(t *testing.T) {
+	testlevel.Normal(t)
 	text := timeline(explore(t, lastTicket(2, withStage5(sell)), within(1, 0)))
 	for _, row := range []string{
 		`0s  A lock.lua lock:\{ticket\} lock:\{ticket\}:waiters A's 10000 false +handlers_test.go:\d+\s+-> acquired`,

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // Each outcome is the counter in Redis, and what the process has seen.
@@ -62,6 +63,7 @@ func TestCrashSkipsDeferredUnlock(t *testing.T) {
 
 // No fault breaks a correct handler, and none leaves a goroutine of the lock behind.
 func TestCorrectHandlerSurvivesEveryFault(t *testing.T) {
+	testlevel.Normal(t)
 	e := &exploration{known: facts{}, t: t, program: lastTicket(2, withToken(true)), bounds: within(0, DefaultBounds().Kinds)}
 	require.NoError(t, e.search())
 	require.Nil(t, e.simplest)

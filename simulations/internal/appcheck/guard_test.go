@@ -12,6 +12,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 func TestRefusals(t *testing.T) {
@@ -78,6 +80,9 @@ func TestRefusals(t *testing.T) {
 		"a blocked test":     {func(*Run) { <-make(chan int) }, `blocked for ever at guard_test.go:\d+`},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "a mutex" && name != "a socket" && name != "HTTP" {
+				testlevel.Normal(t)
+			}
 			_, err := Explore(t, c.program, within(0, 0))
 			require.Error(t, err)
 			require.Regexp(t, c.want, err.Error())
@@ -86,15 +91,14 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestChannelFromOutside(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	_, err := Explore(t, processes(func(context.Context, *redis.Client) { <-never }), DefaultBounds())
 	require.ErrorContains(t, err, "not simulated")
 }
 
 // After an expiry, the ticker and the stop of this watchdog are both ready.
 func TestSelectAfterAnExpiry(t *testing.T) {
+	testlevel.Normal(t)
 	watched := func(ctx context.Context, client *redis.Client) {
 		client.Set(ctx, "key", "", ttl)
 		stop := make(chan struct{})

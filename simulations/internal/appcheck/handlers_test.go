@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/testlevel"
 	lua "redislocklab/stage3_lua"
 	renewal "redislocklab/stage5_renewal"
 )
@@ -167,6 +168,9 @@ func TestHandlers(t *testing.T) {
 	for _, h := range handlers {
 		for i, bounds := range []Bounds{within(0, 0), within(1, 0), within(0, faults.KindFailover)} {
 			t.Run(h.name+"/"+bounds.String(), func(t *testing.T) {
+				if h.name != "stage 3" {
+					testlevel.Normal(t)
+				}
 				result := explore(t, lastTicket(2, h.buy), bounds)
 				require.Equal(t, h.fails[i], result.Failure != "", timeline(result))
 				require.False(t, result.Random)

@@ -8,6 +8,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // pausedHolder has A set a key, and then write. It fails if the write has waited for so long that isBad holds.
@@ -25,6 +27,7 @@ func pausedHolder(lease time.Duration, other function, isBad func(waited time.Du
 }
 
 func TestPauseEndsAtEachWakeUpThatChangesSomething(t *testing.T) {
+	testlevel.Normal(t)
 	for name, c := range map[string]struct {
 		step  func(ctx context.Context, client *redis.Client, round int)
 		polls bool
@@ -48,6 +51,7 @@ func TestPauseEndsAtEachWakeUpThatChangesSomething(t *testing.T) {
 }
 
 func TestTTLCanEndAfterPolls(t *testing.T) {
+	testlevel.Normal(t)
 	const lease, polls = 500 * time.Millisecond, 5
 	for name, c := range map[string]struct {
 		then        function
@@ -98,6 +102,7 @@ func TestLengthOfAPauseUntilAWakeUp(t *testing.T) {
 }
 
 func TestOthersActWhileAProcessIsPausedUntilATTLEnds(t *testing.T) {
+	testlevel.Normal(t)
 	for _, rounds := range []int{1, 3} {
 		program := func(run *Run) {
 			var seen int64
@@ -115,6 +120,7 @@ func TestOthersActWhileAProcessIsPausedUntilATTLEnds(t *testing.T) {
 }
 
 func TestPollsDuringALongPauseReachNoLimitOfTheRun(t *testing.T) {
+	testlevel.Normal(t)
 	bounds := within(1, 0)
 	bounds.Preemptions = 1
 	result := explore(t, func(run *Run) {

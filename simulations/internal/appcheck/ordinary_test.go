@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // requireRefusal requires the message with this format, and that it names a line of a test if it names any.
@@ -100,6 +101,7 @@ func TestGoroutinesThatBeginAlike(t *testing.T) {
 
 // A counter stands for a race between goroutines whose second outcome almost never happens.
 func TestRareRunIsNotReliedOn(t *testing.T) {
+	testlevel.Normal(t)
 	program := func(rareRun int) Program {
 		runs := 0
 		return func(run *Run) {
@@ -136,6 +138,9 @@ func TestOldestBlockedWorkerIsServed(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "BLPOP" {
+				testlevel.Normal(t)
+			}
 			winners := map[int]bool{}
 			result := explore(t, func(run *Run) {
 				run.Redis().XGroupCreateMkStream(context.Background(), "stream", "g", "$")
@@ -171,6 +176,7 @@ func TestOldestBlockedWorkerIsServed(t *testing.T) {
 }
 
 func TestOrderOfAMap(t *testing.T) {
+	testlevel.Normal(t)
 	keys := map[string]bool{"a": true, "b": true}
 	lockAll := func(order func() []string) function {
 		return func(ctx context.Context, client *redis.Client) {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // fakeSQL is a driver, its connection and its transaction.
@@ -87,6 +88,9 @@ func TestTransactionsOfDatabaseSQL(t *testing.T) {
 	} {
 		for _, timeout := range []time.Duration{0, ttl / 2} {
 			t.Run(name+"/"+timeout.String(), func(t *testing.T) {
+				if name != "Step" || timeout == 0 {
+					testlevel.Normal(t)
+				}
 				bounds := within(1, faults.KindCrash)
 				bounds.Preemptions = 0
 				require.Empty(t, explore(t, transactions(fakeSQL{exec: exec}, timeout, func(*Run, int) {}), bounds).Failure)
@@ -103,6 +107,7 @@ func TestTransactionsOfDatabaseSQL(t *testing.T) {
 }
 
 func TestDriverThatIgnoresItsContext(t *testing.T) {
+	testlevel.Normal(t)
 	sleeps := fakeSQL{exec: func(context.Context, string) error {
 		time.Sleep(time.Second)
 		return nil

@@ -12,6 +12,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/sequences"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -61,6 +62,9 @@ func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			subject, bounds := subjectWith(want.traits...), smallestFor(want.steps)
+			if bounds.Length > 2 {
+				testlevel.Normal(t)
+			}
 			found := sequences.Explore(t, subject, bounds, func(soFar sequences.Result) bool { return soFar.Verdict != verdict.Broken })
 			found.Require(t, verdict.Broken, want.promise)
 			require.Equal(t, "Seq:"+want.steps, found.Schedule, found.Report)
@@ -91,6 +95,9 @@ func TestCorrectLocksAreNotAccused(t *testing.T) {
 		"hidden key":                  {hiddenKey, reentrant},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "single use" {
+				testlevel.Normal(t)
+			}
 			bounds := sequences.DefaultBounds()
 			if !*whole {
 				bounds.Length, bounds.OneObject = 3, !slices.Contains(traits, likeMutex)
@@ -119,6 +126,7 @@ func TestARetryMustGetAWholeLease(t *testing.T) {
 }
 
 func TestTheWorstViolationIsReported(t *testing.T) {
+	testlevel.Normal(t)
 	subject := subjectWith(watchdog, stopsAfterRelease, periodOfFirstTTL)
 	bounds := sequences.Bounds{Length: 2, Faults: 1, OneObject: true}
 	sequences.Explore(t, subject, bounds, nil).Require(t, verdict.Broken, judge.NoOrphan)
@@ -127,6 +135,7 @@ func TestTheWorstViolationIsReported(t *testing.T) {
 }
 
 func TestOnlyTheCheckedPromisesCount(t *testing.T) {
+	testlevel.Normal(t)
 	for promise, want := range map[judge.Invariant]verdict.Verdict{
 		judge.Told: verdict.Broken, judge.Exclusion: verdict.Broken, judge.OwnerOnly: verdict.Holds, judge.NoOrphan: verdict.Holds,
 	} {

@@ -8,6 +8,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/shop"
 )
 
@@ -27,8 +28,8 @@ func TestTable(t *testing.T) {
 	for _, h := range Handlers() {
 		for i, s := range Situations() {
 			t.Run(h.Name+"/"+s.Name, func(t *testing.T) {
-				if testing.Short() && h.Name != "stage3" && h.Name != "script" {
-					t.Skip("slow")
+				if h.Name != "stage3" && h.Name != "script" {
+					testlevel.Normal(t)
 				}
 				result, mark, err := ExploreCell(t, h, s)
 				require.NoError(t, err)

@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/shop"
 	lua "redislocklab/stage3_lua"
 	renewal "redislocklab/stage5_renewal"
@@ -118,6 +119,7 @@ func withLease(ttl time.Duration, unlock unlocking, job Job) Job {
 }
 
 func TestShortRunKeepsEveryStartOfAReport(t *testing.T) {
+	testlevel.Normal(t)
 	e, _ := ExerciseIn("simulations/shop/exercise16")
 	for name, job := range map[string]Job{
 		"slow":       withLease(10*time.Second, unlocks, unlessDone(inOrder(sendReport, markDone))),
@@ -162,8 +164,8 @@ func TestJobAnswers(t *testing.T) {
 		{"keeps the lock for four minutes", "whole-hour", withLease(4*time.Minute, neverUnlocks, sendReport)},
 	} {
 		t.Run(answer.name, func(t *testing.T) {
-			if answer.failsIn == "" && testing.Short() {
-				t.Skip("slow")
+			if answer.name != "has no lock" {
+				testlevel.Normal(t)
 			}
 			h, err := e.Handler(func(int) any { return answer.job })
 			require.NoError(t, err)

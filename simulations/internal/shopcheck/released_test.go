@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/trace"
 	renewal "redislocklab/stage5_renewal"
 )
@@ -21,6 +22,7 @@ import (
 // Users keep printed schedules in tests and bug reports. Each line of the file has a program, a schedule, and the run
 // that release 89198f2 made of them. It is a record of that release, so -update does not rewrite it.
 func TestReleasedSchedulesReplayTheSameRun(t *testing.T) {
+	testlevel.Normal(t)
 	text, err := os.ReadFile("testdata/released_runs.txt")
 	require.NoError(t, err)
 	programs := releasedPrograms()
