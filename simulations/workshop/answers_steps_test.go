@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -74,9 +75,8 @@ func TestEveryStepEndsWithACheckOfItsExercise(t *testing.T) {
 
 // The exercise does not ask for this rule, but readers copy the answer.
 func TestAnswerToExercise4ChecksItsInputBeforeItSubscribes(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	e := Exercises()[3]
 	e.Spared = slices.DeleteFunc(e.Spared, func(rule string) bool { return rule == "wait: invalid arguments" })
 	files, err := e.Solution(root)
@@ -88,9 +88,8 @@ func TestAnswerToExercise4ChecksItsInputBeforeItSubscribes(t *testing.T) {
 
 // The exercise tries no faults, but make judge does.
 func TestAnswerToExercise5PassesTheJudge(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	e := Exercises()[4]
 	files, err := e.Solution(root)
 	require.NoError(t, err)

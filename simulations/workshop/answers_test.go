@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -38,15 +39,40 @@ type answer struct {
 	transcript  string // part of the commands and replies
 }
 
-func TestAnswers(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
+func (a answer) isWrong() bool { return a.breaks != "" || a.crash != "" || a.compiler != "" }
+
+func TestSolutions(t *testing.T) {
+	testlevel.Normal(t)
+	var locks []userlock.Lock
+	for _, e := range All() {
+		files, err := e.Solution(root)
+		require.NoError(t, err)
+		locks = append(locks, e.Lock(Request{Files: files}))
 	}
+	together, err := userlock.BuildTogether(t.Context(), root, locks)
+	require.NoError(t, err)
+	t.Cleanup(together.Remove)
+	for i, e := range All() {
+		t.Run(fmt.Sprint("exercise ", e.Number), func(t *testing.T) {
+			t.Parallel()
+			judged, err := e.Run(t.Context(), root, Request{Files: locks[i].Files, Together: together})
+			require.NoError(t, err)
+			require.True(t, judged.Done(), "%s%s%+v", judged.Compiler, judged.Crash, judged.Last())
+		})
+	}
+}
+
+func TestAnswers(t *testing.T) {
+	testlevel.Normal(t)
 	all := slices.Concat(answers, otherDesigns, crashes, beginners)
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	all = slices.Concat(all, hinted, mistaken, stepByStep, waiters, carried)
+	all = slices.Concat(all, hinted, stepByStep, waiters, carried)
+	if !testlevel.IsLong() { // a few mistakes stand for all wrong answers, because each takes a while to build
+		all = slices.DeleteFunc(all, answer.isWrong)
+	}
+	all = append(all, mistaken...)
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {
@@ -85,7 +111,7 @@ func TestAnswers(t *testing.T) {
 			if last.Rule != "" && a.crash == "" {
 				require.Regexp(t, `^contract/\w+\.go:\d+$`, last.Asked)
 			}
-			if a.breaks == "" && a.crash == "" && a.compiler == "" {
+			if !a.isWrong() {
 				require.True(t, judged.Done(), "%+v", last)
 				return
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/atomicfile"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/userlock"
 )
 
@@ -81,6 +82,7 @@ func TestCarryLeavesNoOldTodoAndNoUnusedScript(t *testing.T) {
 
 // After an interruption at any step, the next call completes the copy, unless the reader has changed any file meanwhile.
 func TestCarryAfterAnInterruption(t *testing.T) {
+	testlevel.Normal(t)
 	for _, own := range []userlock.Files{ownLock, {"helper.go": ownLock["helper.go"]}} {
 		root, from, to, solved := beforeCarry(t, own)
 		all, err := from.carrySteps(root, solved, to)

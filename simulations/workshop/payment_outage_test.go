@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // triesThreeTimes outlasts the faults of a run, but not an outage. It then leaves the result to giveUp.
@@ -38,6 +39,7 @@ func (c checkout) keepsItsKeyInRedis() error {
 }
 
 func TestPaymentAnswersThatFailOnlyWithTime(t *testing.T) {
+	testlevel.Normal(t)
 	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid, and %d debited", "41", 60, 120, 60)
 	for name, c := range map[string]struct {
 		answer          func(checkout) error

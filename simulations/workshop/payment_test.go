@@ -13,6 +13,7 @@ import (
 
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/shop"
 	lua "redislocklab/stage3_lua"
 	renewal "redislocklab/stage5_renewal"
@@ -245,8 +246,8 @@ func TestPaymentAnswers(t *testing.T) {
 		{"locks for an hour", checkout.locksForAnHour, "crash", shop.ErrBusy.Error()},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if c.failsIn == "" && testing.Short() {
-				t.Skip("slow")
+			if c.failsIn != "same-order" { // the first situation, and the quickest
+				testlevel.Normal(t)
 			}
 			failsIn, damage := checkPayment(t, c.answer)
 			require.Equal(t, c.failsIn, failsIn, damage)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -57,10 +58,11 @@ func (a handlerAnswer) find(t *testing.T) Exercise {
 }
 
 func TestShopAnswers(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	all := slices.Concat(crashingHandlers, correctHandlers, wrongHandlers)
+	if !testlevel.IsLong() { // one wrong answer stands for all
+		all = slices.Concat(correctHandlers, wrongHandlers[:1])
+	}
 	var locks []userlock.Lock
 	for _, a := range all {
 		locks = append(locks, a.find(t).Lock(Request{Files: a.files(t)}))
@@ -122,9 +124,8 @@ func TestFolderAloneMakesAHandler(t *testing.T) {
 }
 
 func TestFolderAloneSelectsTheSituations(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
+	t.Parallel()
 	e, err := Find("14") // its database and its situations are not the basic ones
 	require.NoError(t, err)
 	starter, err := e.Starter(root)

@@ -8,10 +8,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // The commands of the page keep a solution whose starter has changed, and update the other exercises.
 func TestUpdateKeepsSolutions(t *testing.T) {
+	testlevel.Long(t)
 	for _, program := range []string{"git", "sh"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skip(err)
