@@ -23,7 +23,7 @@ import (
 var cachedPage report.Page
 
 func completePage(t *testing.T) report.Page {
-	testlevel.Normal(t)
+	testlevel.Long(t) // the page explores every lock, and every cell of the shop
 	if cachedPage.Tables == nil {
 		cachedPage = report.Lab(t)
 	}
