@@ -5,10 +5,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // The go command accepts no additional files in the module cache, where the lab may be.
 func TestProgramIsOutsideOfTheLab(t *testing.T) {
+	testlevel.Normal(t)
 	for name, files := range map[string]map[string]string{
 		"a module": {"go.mod": "module shop\n\ngo 1.26.0\n"}, "no module": nil,
 	} {

@@ -6,10 +6,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // A random delay is fixed, so that runs repeat. A random token stays random.
 func TestFixRandomDelays(t *testing.T) {
+	testlevel.Normal(t)
 	t.Setenv("GOPROXY", "off")
 	const code = `package lock
 
