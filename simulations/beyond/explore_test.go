@@ -8,6 +8,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
 )
@@ -15,7 +16,7 @@ import (
 // In every interleaving, the store accepts no late write. Stage 5 does not promise that, and breaks it.
 func TestExploreFenced(t *testing.T) {
 	fenced, bounds := beyond.Subjects()[0], explorer.Bounds{}
-	if !testing.Short() {
+	if testlevel.IsLong() {
 		bounds.Faults = 1
 	}
 	require.Contains(t, judge.Promises(fenced), judge.Fenced)
@@ -30,6 +31,7 @@ func TestExploreFenced(t *testing.T) {
 
 // In every interleaving, native deletes only its own key.
 func TestExploreNative(t *testing.T) {
+	testlevel.Normal(t)
 	for _, bounds := range []explorer.Bounds{{Actors: 3}, {Faults: 1}} {
 		report := explorer.Explore(t, beyond.Subjects()[2], bounds)
 		report.Require(t, verdict.Holds, "")
@@ -38,9 +40,7 @@ func TestExploreNative(t *testing.T) {
 
 // In every interleaving, a quorum has at most one holder.
 func TestExploreQuorum(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	report := explorer.Explore(t, beyond.Subjects()[1], explorer.Bounds{Expiries: -1})
 	report.Require(t, verdict.Holds, "")
 }

@@ -8,11 +8,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // One binary has all mutants, each with a copy of its tests, because the compiler and the linker take longer than the
 // tests. Each mutant runs in a process of its own, because it may panic. The tests must pass on a copy without a fault.
 func TestMutantsAreDetected(t *testing.T) {
+	testlevel.Normal(t)
 	s, added := newSuite(t), map[string]bool{}
 	once := func(name string) bool {
 		defer func() { added[name] = true }()
@@ -21,7 +24,7 @@ func TestMutantsAreDetected(t *testing.T) {
 	names := map[string]string{} // of the copies
 	for i, m := range mutants {
 		lock := path.Dir(m.file)
-		if !once(lock) && testing.Short() {
+		if !once(lock) && !testlevel.IsLong() { // one mutant of each lock
 			continue
 		}
 		names[m.name] = fmt.Sprint("mutant", i)
@@ -48,13 +51,12 @@ func TestMutantsAreDetected(t *testing.T) {
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) {
 			if names[m.name] == "" {
-				t.Skip("slow")
+				testlevel.Long(t)
 			}
 			test := names[m.name] + "." + m.test
 			output, err := run(test+"$", "5s") // a mutant may hang
 			require.Error(t, err, "no test has failed:\n%s", output)
 			require.Contains(t, output, "Test/"+test, "it failed for another reason")
-
 		})
 	}
 }

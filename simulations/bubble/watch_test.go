@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // gate is a hook that holds every command, as the simulator does while another process runs.
@@ -33,6 +34,7 @@ func (g gate) ProcessHook(redis.ProcessHook) redis.ProcessHook {
 }
 
 func TestMutexHeldDuringCommand(t *testing.T) {
+	testlevel.Normal(t)
 	duringCommand := want{cause.Mutex, false, "during a command"}
 	command := func(l testLock) { l.Get(context.Background(), "key") }
 	for name, do := range map[string]func(l testLock){
@@ -129,9 +131,7 @@ func TestBusyMutexIsNoProblem(t *testing.T) {
 }
 
 func TestEndlessLoop(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Parallel()
 	var stop atomic.Bool
 	defer stop.Store(true)
@@ -148,9 +148,7 @@ func TestEndlessLoop(t *testing.T) {
 }
 
 func TestSystemCall(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	t.Parallel()
 	r, w, err := os.Pipe()
 	require.NoError(t, err)

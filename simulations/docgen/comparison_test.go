@@ -10,12 +10,14 @@ import (
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
 
 func TestComparisonsAreTranslated(t *testing.T) {
+	testlevel.Normal(t)
 	i18n.Use("zh")
 	t.Cleanup(func() { i18n.Use("") })
 	g := &Generator{T: t, Root: "../.."}

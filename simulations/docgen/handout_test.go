@@ -13,6 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/shop"
 )
@@ -58,6 +59,7 @@ func TestHandoutOnRedis(t *testing.T) {
 		run(t, redis.NewClient(&redis.Options{Addr: miniredis.RunT(t).Addr()}))
 	})
 	t.Run("real", func(t *testing.T) {
+		testlevel.Long(t)
 		server := realredis.StartIfInstalled(t)
 		if server == nil {
 			t.Skip("needs redis-server")

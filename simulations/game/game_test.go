@@ -22,6 +22,7 @@ import (
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/toy"
@@ -45,7 +46,7 @@ var sharedWins = map[state]verdict.Report{}
 // newGame returns a game at a level, before the first command.
 func newGame(t *testing.T, level int) *Game {
 	g := &Game{T: t, Levels: levels, Bounds: explorer.Bounds{Faults: 1}, current: state{level: level}, shortestWins: sharedWins}
-	if testing.Short() && levels[level].Name == "stage5_renewal" { // faults on stage 5 take most of the time
+	if !testlevel.IsLong() && levels[level].Name == "stage5_renewal" { // faults on stage 5 take most of the time
 		g.Bounds.Faults = 0
 	}
 	g.DescribeReplay = func(_ locks.Subject, schedule string, _ []judge.Invariant) string { return "Again: " + schedule + "\n" }
@@ -92,9 +93,7 @@ func TestEveryLevelIsWonWithItsPar(t *testing.T) {
 
 // No shorter list of moves wins. The test plays all of them.
 func TestParIsMinimal(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	g := newGame(t, 0)
 	g.Bounds, g.shortestWins = explorer.Bounds{}, map[state]verdict.Report{}
 	par := g.par(g.current)
@@ -113,9 +112,7 @@ func TestParIsMinimal(t *testing.T) {
 
 // After undo, the screen is the same as in a new game with the remaining moves.
 func TestUndoEqualsANewGame(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Normal(t)
 	for level := range levels {
 		random, g := rand.New(rand.NewPCG(uint64(level), 0)), newGame(t, level)
 		for range 12 {
@@ -148,6 +145,7 @@ func TestHintsLeadToTheWin(t *testing.T) {
 
 // "A", "Ar" and "A2" are different moves, although each schedule begins with "A".
 func TestHintsAfterAPrefixOfTheBestMove(t *testing.T) {
+	testlevel.Normal(t)
 	for _, test := range []struct {
 		lock        locks.Subject
 		bounds      explorer.Bounds
@@ -185,6 +183,7 @@ func (g *Game) followHints(name string) {
 // Everything that the game prints fits into a terminal of 80 columns, and leaves no sentence in English if the output
 // is Chinese. Commands, promises and replies stay.
 func TestOutputInBothLanguages(t *testing.T) {
+	testlevel.Normal(t)
 	t.Cleanup(func() { i18n.Use("") })
 	sentence := regexp.MustCompile(`[a-z]+ [a-z]+ [a-z]+`)
 	for _, language := range []string{"", "zh"} {
@@ -246,6 +245,9 @@ func TestEnds(t *testing.T) {
 		{levels[1], explorer.Bounds{}, "aaatba\nu\na", Won},
 		{levels[0], explorer.Bounds{}, "aatba\nr\naatb", Left},
 	} {
+		if test.end == TooLong && testing.Short() {
+			continue
+		}
 		g := newGame(t, 0)
 		g.Levels, g.Bounds, g.shortestWins = []locks.Subject{test.lock}, test.bounds, nil
 		end, out := play(g, test.input+"\n")

@@ -12,10 +12,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // A new version of Go may extend sync. Every exported name and method must exist here, with the same type.
 func TestExportsEverythingThatSyncExports(t *testing.T) {
+	testlevel.Normal(t)
 	compiled, err := exec.Command("go", "list", "-export", "-deps", "-f", "{{.ImportPath}} {{.Export}}", "sync", "redislocklab/simulations/bubble/sync").Output()
 	require.NoError(t, err)
 	files := strings.Fields(string(compiled))
