@@ -11,6 +11,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/internal/maven"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -71,9 +72,7 @@ func TestAdaptersThroughTheJudge(t *testing.T) {
 // These judgements mostly wait, so they run at once, whatever the flag -parallel allows. Java gets only one race: the
 // tests of package peers play the others.
 func TestAdaptersWithWatchdogThroughTheJudge(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	t.Parallel()
 	realredis.Start(t) // skips the test if it is not installed
 	var all sync.WaitGroup

@@ -14,6 +14,7 @@ import (
 
 	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 )
 
@@ -38,6 +39,7 @@ func TestLostTransaction(t *testing.T) {
 
 // After a failover, a connection keeps its protocol, and EXEC does not succeed without its WATCH.
 func TestLinkBreaks(t *testing.T) {
+	testlevel.Long(t)
 	server := realredis.Start(t)
 	direct, client := server.Client(), server.Client()
 	defer direct.Close()
@@ -55,9 +57,7 @@ func TestLinkBreaks(t *testing.T) {
 
 // BLPOP outlasts the time limit of the lab's client, and ends when the program closes its connection.
 func TestBlockedCommand(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	server := realredis.Start(t)
 	const limit = time.Second / 2
 	direct, client := server.Client(), server.Client(func(o *redis.Options) { o.ReadTimeout = limit })
@@ -93,6 +93,7 @@ func TestLockSharesConnectionWithCalls(t *testing.T) {
 
 // Whatever a program sends, the data of the user stay as they are, in all databases.
 func TestUsersDataAreNotTouched(t *testing.T) {
+	testlevel.Long(t)
 	server := realredis.Start(t)
 	t.Setenv("REDIS_URL", "redis://"+server.Addr()+"/1")
 	ctx := t.Context()

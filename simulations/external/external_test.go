@@ -13,13 +13,12 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // requireTool skips the test if a program with a library is not installed. With REQUIRE_LANGUAGES the test fails.
 func requireTool(t *testing.T, install string, check ...string) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	if output, err := exec.Command(check[0], check[1:]...).CombinedOutput(); err != nil {
 		if os.Getenv("REQUIRE_LANGUAGES") != "" {
 			t.Fatalf("REQUIRE_LANGUAGES is set, but: %v\n%s", err, output)

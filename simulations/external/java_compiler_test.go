@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/foreign/standin"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // useCompiler replaces javac by a shell script.
@@ -25,6 +26,7 @@ func useCompiler(t *testing.T, script string) {
 
 // The judge ends if it makes no progress for some seconds. A slow compiler must not cause that.
 func TestSlowCompilerIsProgress(t *testing.T) {
+	testlevel.Long(t)
 	useCompiler(t, "sleep 1; echo no; exit 1")
 	before := standin.Heart.Load()
 	program := New(commands.Java("Lock", "."), ".")

@@ -13,14 +13,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 )
 
 // A program gets the same bytes through the lab as from Redis, in real time and in the simulation.
 func TestRepliesAreUnchanged(t *testing.T) {
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	text, err := os.ReadFile("testdata/sequences.txt")
 	require.NoError(t, err)
 	server := realredis.Start(t)

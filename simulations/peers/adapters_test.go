@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -12,6 +13,7 @@ import (
 // The adapters that judge-your-lock.md links to work with make judge. The verdicts on redislock equal those in
 // the page about other libraries.
 func TestAdapters(t *testing.T) {
+	testlevel.Normal(t)
 	documented := documentedVerdicts(t, "go")
 	for _, name := range []string{"redislock", "acquire"} {
 		judged, err := userlock.Lock{Folder: "simulations/peers/adapters/" + name}.Run(t.Context(), "../..", func(userlock.Finding) {})

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // The version of Redisson is that of its adapters.
@@ -19,6 +21,7 @@ func TestVersionOfRedisson(t *testing.T) {
 
 // programFindings refers to lines in the code of the libraries. These lines still have the expected content.
 func TestReferencedLinesOfPrograms(t *testing.T) {
+	testlevel.Long(t)
 	for _, reference := range []struct {
 		language *language
 		file     string // in the folder of the package that language.installed belongs to

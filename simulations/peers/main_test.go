@@ -32,7 +32,7 @@ func TestMain(m *testing.M) {
 	_ = os.Unsetenv("REDIS_URL") // tests use only servers that they start
 	status := m.Run()
 	if *show != "" && status != 0 {
-		fmt.Fprintln(os.Stderr, "For details: cd simulations/peers && go test ./...")
+		fmt.Fprintln(os.Stderr, "For details: cd simulations/peers && go test -tags long ./...")
 	}
 	os.Exit(status)
 }

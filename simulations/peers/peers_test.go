@@ -20,14 +20,19 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
 
-// The page about other libraries has the current verdicts.
+// The page about other libraries has the current verdicts. Real servers and other languages are for the long level.
 func TestVerdicts(t *testing.T) {
-	groups := groups()
-	results := runAll(t, slices.Concat(groups[0].columns, groups[1].columns), halfOfRedisson)
+	testlevel.Normal(t)
+	groups, selected := groups(), halfOfRedisson
+	if !testlevel.IsLong() {
+		selected = simulatedInGo
+	}
+	results := runAll(t, slices.Concat(groups[0].columns, groups[1].columns), selected)
 	from := 0
 	for _, g := range groups {
 		documented := documentedVerdicts(t, g.name)
@@ -35,7 +40,7 @@ func TestVerdicts(t *testing.T) {
 			for row, all := range results {
 				r := all[from+i]
 				if r.race == "" {
-					continue // not run, because something is not installed
+					continue // not run, because of the level, or because something is not installed
 				}
 				if c.needsServer && row == "failover" && r.report.Verdict == verdict.Holds {
 					continue // runs that hold do not disprove one that broke
@@ -52,6 +57,8 @@ func TestVerdicts(t *testing.T) {
 		from += len(g.columns)
 	}
 }
+
+func simulatedInGo(c column, _ string) bool { return c.program == nil && !c.needsServer }
 
 // halfOfRedisson selects each race for only one of RLock and RFencedLock, which share most of their code, and take long.
 // The README quotes RLock with its watchdog, so that one gets the races of its table.

@@ -10,12 +10,14 @@ import (
 	"github.com/redis/rueidis/rueidislock"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 )
 
 // With its options unchanged, the snippet uses client tracking, which only a real server has. A waiter then does not
 // poll, so only the release can wake it before the lease ends.
 func TestSnippetOfRueidislockWakesAWaiterOnARealServer(t *testing.T) {
+	testlevel.Long(t)
 	const ttl, wait = time.Hour, time.Minute
 	server := realredis.Start(t)
 	withLock := func(work func(context.Context) error) error {

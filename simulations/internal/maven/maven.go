@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // Project is a folder with a pom.xml. Its paths start in the root of the repository, which each method takes.
@@ -39,13 +40,11 @@ func (p Project) ClassPath(root string) string {
 	return strings.Join(paths, string(filepath.ListSeparator))
 }
 
-// Require builds the project, and returns its class path. It skips a short test, and one without a JDK or Maven unless
-// REQUIRE_LANGUAGES is set.
+// Require builds the project, and returns its class path. It skips t below the long level, and without a JDK or Maven
+// unless REQUIRE_LANGUAGES is set.
 func (p Project) Require(t *testing.T, root string) (classPath string) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("slow")
-	}
+	testlevel.Long(t)
 	err := p.Build(root)
 	if errors.Is(err, errNotInstalled) && os.Getenv("REQUIRE_LANGUAGES") == "" {
 		t.Skip("not tested: ", err)

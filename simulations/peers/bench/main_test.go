@@ -16,6 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 )
 
@@ -61,6 +62,7 @@ func TestMeasure(t *testing.T) {
 
 // A short measurement has all tables, and a valid chart.
 func TestShortRun(t *testing.T) {
+	testlevel.Long(t)
 	measured := run(t, 2, 5, []int{2, 8, 32, 128}, 1, 200*time.Millisecond, 50, time.Second)
 	for line := range strings.Lines(measured.String()) {
 		require.LessOrEqual(t, utf8.RuneCountInString(line), 81, line)

@@ -56,7 +56,7 @@ func buildWithExercises() (program string, err error) {
 		return "", err
 	}
 	program = filepath.Join(buildFolder, "postgres.test")
-	output, err := exec.Command("go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", program, ".").CombinedOutput()
+	output, err := exec.Command("go", "test", "-c", "-vet=off", "-tags", "long", "-overlay", overlay, "-o", program, ".").CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("%w: %s", err, output)
 	}

@@ -17,6 +17,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // Server is a PostgreSQL server that listens only on 127.0.0.1, and has a random password.
@@ -43,13 +45,11 @@ done
 cd / && rm -rf "$dir"
 `
 
-// Require returns the folder of the programs of PostgreSQL. It skips t in short mode. Without PostgreSQL, t is skipped,
-// or fails if REQUIRE_POSTGRES=1.
+// Require returns the folder of the programs of PostgreSQL. It skips t below the long level. Without PostgreSQL, t is
+// skipped, or fails if REQUIRE_POSTGRES=1.
 func Require(t *testing.T) string {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("starts a PostgreSQL server")
-	}
+	testlevel.Long(t)
 	return programs(t)
 }
 

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // inChild runs the calling test in another process, with more environment variables, and returns its output.
@@ -26,9 +28,7 @@ func inChild(t *testing.T, variables ...string) string {
 func isChild() bool { return os.Getenv("PGTEST_CHILD") == "1" }
 
 func TestKilledTestLeavesNothing(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts a PostgreSQL server")
-	}
+	testlevel.Long(t)
 	programs(t)
 	if isChild() {
 		s := Start(t)
@@ -51,6 +51,7 @@ func TestKilledTestLeavesNothing(t *testing.T) {
 }
 
 func TestWithoutPostgres(t *testing.T) {
+	testlevel.Long(t) // below that level, Start skips the test before it looks for PostgreSQL
 	if isChild() {
 		debianPrograms = ""
 		Start(t)
