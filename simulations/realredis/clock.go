@@ -14,6 +14,8 @@ type realTime struct {
 	due   time.Duration // the planned time of the latest event
 	delay time.Duration // the largest delay of an event, beyond tolerance
 
+	missed string // why the run has missed a premise of its race; "": it has not
+
 	mu         sync.Mutex
 	lastAction time.Time
 }
@@ -44,6 +46,9 @@ func (r *realTime) After(now, d time.Duration) time.Duration {
 	r.due = max(r.due, now-tolerance) + d
 	return r.due
 }
+
+// MissPremise is called by the world.
+func (r *realTime) MissPremise(reason string) { r.missed = reason }
 
 func (r *realTime) Slack() time.Duration { return tolerance }
 func (r *realTime) Rest() time.Duration  { return idleAfter }

@@ -40,8 +40,7 @@ func TestVerdictsOfAllRaces(t *testing.T) {
 				if subject.Nodes > 1 { // each server must reply within a tenth of the lease, which is short for a busy machine
 					lease *= 3
 				}
-				report, err := realredis.Play(t, scenario, subject, lease, servers[:max(1, subject.Nodes)]...)
-				require.NoError(t, err)
+				report := playInTime(t, scenario, subject, lease, servers[:max(1, subject.Nodes)]...)
 				report.Require(t, simulations.Cell(scenario.Name, i), scenario.About)
 			})
 		}

@@ -27,7 +27,8 @@ type Actor struct {
 	lateCommands int // sent after the time limit of the current wait
 	tokensSent   int // how many different ones
 
-	acquired bool // at least once
+	acquired        bool // at least once
+	hasPlannedFault bool // see PauseSomewhere
 }
 
 func newActor(w *World, subject locks.Subject) *Actor {
@@ -45,7 +46,12 @@ func newActor(w *World, subject locks.Subject) *Actor {
 // TryLock tries to acquire the lock once. If it succeeds, the process enters the critical section.
 func (a *Actor) TryLock(ttl time.Duration) {
 	ttl = a.world.clock.argument(ttl)
+	takesOver := a.mustTakeOver()
 	a.process.StartCall("TryLock", func(t *sim.RunToken) { _ = a.tryLock(t, ttl) })
+	if takesOver {
+		a.awaitTakeover()
+	}
+	a.world.leaseAwaited = false
 }
 
 // Lock waits for the lock, for at most timeLimit.

@@ -28,6 +28,7 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 	if !run.HasFault() && !run.Has(trace.Stopped) && (other == nil || !other.Far) {
 		w.abandon(i18n.Text("a process does not hold the lock when the race needs that"))
 	}
+	w.checkCallsInTime(actors)
 	panic(endOfScenario{})
 }
 

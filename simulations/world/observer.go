@@ -66,7 +66,9 @@ func (o observer) Departs(p *sim.Process, step *sim.Step) {
 }
 
 func (o observer) Sends(p *sim.Process, e trace.Event) func() {
-	return o.judge.Sends(&o.actorOf(p).holder, e)
+	a := o.actorOf(p)
+	a.checkLeaseAtCall()
+	return o.judge.Sends(&a.holder, e)
 }
 
 func (o observer) Executed(p *sim.Process, e trace.Event) {

@@ -6,7 +6,8 @@
 // to bottom; after ByStep it is the caller of Steps, who chooses every step, as the explorer does.
 //
 // Start with actor.go and calls.go (what a process does), then observer.go (what the judge learns from the runtime),
-// and scenario.go or steps.go (the drivers). state.go says when the explorer may treat two states as one.
+// and scenario.go or steps.go (the drivers). state.go says when the explorer may treat two states as one, and premises.go
+// when a run in real time has not tested the lock.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package world
@@ -45,6 +46,9 @@ type World struct {
 	skipped      bool
 	point        int // see Point
 
+	realClock    realClock // nil on the simulated clock
+	leaseAwaited bool      // LetLeaseEnd has returned, and no process has called TryLock since
+
 	interrupted bool                 // see Interrupted
 	prober      *prober              // nil: the key of the lock shows its owner
 	tokens      map[string]sentToken // by value
@@ -72,6 +76,7 @@ func New(t *testing.T, clock Clock, servers []Redis, subject locks.Subject, name
 		tokens:   map[string]sentToken{},
 		calls:    map[*Actor][]loggedCall{},
 	}
+	w.realClock, _ = clock.(realClock)
 	var watched []judge.Redis
 	var connected []sim.Redis
 	for i, s := range servers {
