@@ -4,7 +4,7 @@
 // locks, waiting.go and network.go those for a lock that waits, and context.go those for a lock with a Context.
 // handoff.go has two that only exercise 4 checks, with the help of command_counter.go.
 // process.go has the processes of a rule, check.go says how it fails, transcript.go records the commands before
-// that, and wire.go injects network faults into a client.
+// that, wire.go injects network faults into a client, and real_time.go has what a rule waits for on a real server.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package contract
@@ -180,6 +180,13 @@ type ruleTest struct {
 func (rt *ruleTest) lockAsync(ctx context.Context, p *process) <-chan error {
 	done := async(func() error { return p.Lock(ctx, briefLease) })
 	time.Sleep(settleTime)
+	return done
+}
+
+// joinQueue is lockAsync while another process holds the lock, and no process waits for it yet.
+func (rt *ruleTest) joinQueue(ctx context.Context, p *process) <-chan error {
+	done := async(func() error { return p.Lock(ctx, briefLease) })
+	rt.settleQueue(1)
 	return done
 }
 

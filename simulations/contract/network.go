@@ -23,7 +23,7 @@ func (rt *ruleTest) cancelledWhileHanging() {
 		rt.succeeds(promptly, next, "the next call before that command ends")
 		rt.mustUnlock(p)
 		stop.Go()
-		time.Sleep(settleTime)
+		settle(func() bool { return len(rt.keys()) == 0 })
 		rt.leavesNoKey("after " + what)
 	}
 }
@@ -40,7 +40,7 @@ func (rt *ruleTest) acquiredTooLate() {
 			rt.failsWith(context.DeadlineExceeded, settleTime+promptly, async(func() error { return take(ctx) }), what)
 			rt.isError(p.Unlock(rt.ctx), rt.errs.NotHeld, "Unlock after "+what)
 			stop.Go()
-			time.Sleep(settleTime)
+			settle(func() bool { return len(rt.keys()) == 0 })
 			rt.leavesNoKey("after " + what)
 		}
 	}

@@ -4,8 +4,10 @@ package realredis_test
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +20,7 @@ import (
 	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/beyond/native"
 	"redislocklab/simulations/contract"
+	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
 	setnx "redislocklab/stage1_setnx"
 	ownertoken "redislocklab/stage2_owner_token"
@@ -39,43 +42,127 @@ var lockErrors = []contract.Errors{
 	{NotHeld: native.ErrNotHeld, Held: native.ErrHeld, Busy: native.ErrBusy, Invalid: native.ErrInvalid},
 }
 
-// testAllContracts tests every lock. observer returns the client with which a rule inspects the server, and
-// client those of the locks.
-func testAllContracts(t *testing.T, observer, client func() redis.UniversalClient) {
-	testContracts(t, 0, len(lockErrors), observer, client)
+// rulesAboutTime wait for a lease to end or to be renewed, or limit how long a call takes. They take long, and do not
+// depend on the kind of server.
+var rulesAboutTime = []string{
+	"acquire again after expiry", "unlock after expiry",
+	"wait: time limit", "wait: crashed holder", "wait: errors of the context", "wait: cancelled while a command hangs",
+	"wait: acquired too late", "wait: no connection, with a time limit", "wait: no connection, without a time limit",
+	"wait: connection interrupted", "wait: a lost reply and another owner",
+	"context: alive while held", "context: independent of the wait", "context: ends at unlock",
+	"context: Redis cannot be reached", "context: one failed renewal",
 }
 
-// testContracts tests the locks beyond.Columns()[from:to].
-func testContracts(t *testing.T, from, to int, observer, client func() redis.UniversalClient) {
+// contractTest tests the contract on one kind of server.
+type contractTest struct {
+	observer  func() redis.UniversalClient // returns the client with which a rule inspects the server
+	client    func() redis.UniversalClient // returns a client for a lock
+	aboutTime bool                         // includes rulesAboutTime
+}
+
+// testAllContracts tests every lock, without the rules about time.
+func testAllContracts(t *testing.T, connect func() redis.UniversalClient) {
+	contractTest{observer: connect, client: connect}.testLocks(t, 0, len(lockErrors))
+}
+
+// testLocks tests the locks beyond.Columns()[from:to].
+func (c contractTest) testLocks(t *testing.T, from, to int) {
 	for i, errs := range lockErrors[from:to] {
 		subject := beyond.Columns()[from+i]
 		if subject.Nodes > 1 {
 			continue
 		}
 		t.Run(subject.Name, func(t *testing.T) {
-			skipWithoutDelex(t, subject, observer)
-			contract.Test(t, subject, errs, func(t *testing.T, test func(*testing.T, func() redis.UniversalClient)) {
-				next := observer // the first client of a rule inspects
-				test(t, func() redis.UniversalClient {
-					c := autoClose(t, next())
-					next = client
-					return c
-				})
-			})
+			skipWithoutDelex(t, subject, c.observer)
+			for _, rule := range contract.Rules(subject) {
+				if c.aboutTime || !slices.Contains(rulesAboutTime, rule.Name) {
+					c.testRule(t, rule, subject, errs)
+				}
+			}
+			if _, renews := subject.Sample().(renewingLock); renews {
+				t.Run("renewal while another process waits", func(t *testing.T) { c.testRenewal(t, subject, subject.Name, renewedAfterPing) })
+			}
 		})
 	}
+}
+
+// testRule repeats a rule that fails while the machine is late, because the rules have short leases and time limits.
+// The last attempt always counts.
+func (c contractTest) testRule(t *testing.T, rule contract.Rule, subject locks.Subject, errs contract.Errors) {
+	const attempts, noticeable = 5, 30 * time.Millisecond
+	for attempt, repeat := 1, true; repeat; attempt++ {
+		repeat = false
+		t.Run(rule.Name, func(t *testing.T) {
+			isLate, stop := realredis.WatchDelays(autoClose(t, c.observer()), noticeable)
+			defer stop()
+			renamed := subject // each attempt has keys of its own
+			renamed.Name = fmt.Sprint(subject.Name, " ", attempt)
+			applies := rule.Check(t, renamed, errs, c.environment, func(f contract.Failure) {
+				if attempt < attempts && isLate() {
+					repeat = true
+					t.Skipf("repeated, because the machine was late: %s", f)
+				}
+				t.Errorf("%s (%s)", f, f.Source)
+			})
+			if !applies {
+				t.Skip("the lock has no token in its key")
+			}
+		})
+	}
+}
+
+func (c contractTest) environment(t *testing.T, test func(*testing.T, func() redis.UniversalClient)) {
+	next := c.observer // the first client of a rule inspects
+	test(t, func() redis.UniversalClient {
+		client := autoClose(t, next())
+		next = c.client
+		return client
+	})
+}
+
+// renewedAfterPing is a TTL whose first renewal comes after the first PING of a waiter, which go-redis sends after 3s.
+const renewedAfterPing = 12 * time.Second
+
+// testRenewal lets a process wait until the holder has renewed its lease, and then hands the lock over.
+func (c contractTest) testRenewal(t *testing.T, subject locks.Subject, name string, ttl time.Duration) {
+	ctx, observer := t.Context(), autoClose(t, c.observer())
+	holder := subject.New(autoClose(t, c.client()), name).(renewingLock)
+	waiter := subject.New(autoClose(t, c.client()), name).(renewingLock)
+	leaseEnd := func() time.Duration { return observer.PExpireTime(ctx, subject.KeyOf(name)).Val() }
+
+	require.NoError(t, holder.Lock(ctx, ttl))
+	firstEnd := leaseEnd()
+	waiterLocks := lockAsync(waiter, ttl)
+	awaitQueue(t, observer, subject.KeyOf(name), 1)
+	require.Eventually(t, func() bool { return leaseEnd() > firstEnd }, limit, tick, "no renewal")
+	require.NoError(t, context.Cause(holder.Context()))
+	require.NoError(t, holder.Unlock(ctx))
+	require.NoError(t, await(waiterLocks))
+	require.NoError(t, waiter.Unlock(ctx))
+}
+
+// Only this server has the rules about time.
+func TestContractOnASingleServer(t *testing.T) {
+	t.Parallel()
+	var names []string
+	for _, rule := range contract.Rules(beyond.Columns()[4]) {
+		names = append(names, rule.Name)
+	}
+	require.Subset(t, names, rulesAboutTime)
+	connect := asRedis(realredis.Start(t)).Connect
+	contractTest{observer: connect, client: connect, aboutTime: true}.testLocks(t, 0, len(lockErrors))
 }
 
 func TestContractOnACluster(t *testing.T) {
 	t.Parallel()
 	c := realredis.StartCluster(t, false)
-	testAllContracts(t, c.Client, c.Client)
+	testAllContracts(t, c.Client)
 }
 
 func TestContractWithSentinel(t *testing.T) {
 	t.Parallel()
 	s := realredis.StartSentinel(t)
-	testAllContracts(t, s.Client, s.Client)
+	testAllContracts(t, s.Client)
 }
 
 // documentedRights returns the rights that redis-configuration.md recommends.
@@ -111,7 +198,7 @@ func testRights(t *testing.T, rights string, from, to int) {
 		require.ErrorContains(t, restricted.Do(t.Context(), forbidden...).Err(), "NOPERM", "%v", forbidden)
 	}
 	require.NoError(t, admin.Do(t.Context(), "ACL", "LOG", "RESET").Err())
-	testContracts(t, from, to, asRedis(s).Connect, locker)
+	contractTest{observer: asRedis(s).Connect, client: locker}.testLocks(t, from, to)
 	requireNothingRefused(t, admin)
 }
 
@@ -129,16 +216,9 @@ func TestClusterNeedsTwoMoreRights(t *testing.T) {
 			Username: "locker", Password: "password", DisableIdentity: true,
 			MaintNotificationsConfig: &maintnotifications.Config{Mode: maintnotifications.ModeDisabled}})
 	}
-	a, b := autoClose(t, locker()), autoClose(t, locker())
+	test := contractTest{observer: c.Client, client: locker}
 	for _, name := range []string{"one", "two", "three", "four", "five"} { // on all servers
-		holder, waiter := renewal.New(a, name), renewal.New(b, name)
-		require.NoError(t, holder.Lock(t.Context(), lease))
-		waiterLocks := lockAsync(waiter, lease)
-		time.Sleep(lease / 2)
-		require.NoError(t, holder.Context().Err())
-		require.NoError(t, holder.Unlock(t.Context()))
-		require.NoError(t, await(waiterLocks))
-		require.NoError(t, waiter.Unlock(t.Context()))
+		test.testRenewal(t, beyond.Columns()[4], name, 3*lease)
 	}
 }
 

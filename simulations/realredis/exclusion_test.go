@@ -117,6 +117,12 @@ func (c *client) awaitLoss() error {
 	}
 }
 
+// awaitWaiter waits until a client is in the queue.
+func (x *exclusionTest) awaitWaiter() {
+	x.t.Helper()
+	awaitQueue(x.t, autoClose(x.t, x.server.Client()), x.subject.KeyOf(x.name), 1)
+}
+
 func (x *exclusionTest) entered(c *client) {
 	x.mu.Lock()
 	defer x.mu.Unlock()

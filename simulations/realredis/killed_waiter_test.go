@@ -19,16 +19,13 @@ func TestAWaiterIsKilled(t *testing.T) {
 	server := realredis.Start(t)
 	client := autoClose(t, server.Client())
 	holder, next := renewal.New(client, "soak"), renewal.New(autoClose(t, server.Client()), "soak")
-	awaitWaiters := func(n int64) {
-		require.Eventually(t, func() bool { return client.LLen(context.Background(), "lock:{soak}:waiters").Val() == n }, limit, tick)
-	}
 	require.NoError(t, holder.Lock(context.Background(), 10*lease)) // so long that no waiter retries by itself
 	events, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)          // not needed
 	require.NoError(t, err)
 	waiter := launch(t, "locker", server, autoClose(t, events), 1, time.Hour)
-	awaitWaiters(1)
+	awaitQueue(t, client, "lock:{soak}", 1)
 	nextLocks := lockAsync(next, lease)
-	awaitWaiters(2)
+	awaitQueue(t, client, "lock:{soak}", 2)
 	waiter.kill(events)
 	// The server must have noticed the closed connection.
 	require.Eventually(t, func() bool { return len(client.PubSubChannels(context.Background(), "lock:*").Val()) == 1 }, limit, tick)

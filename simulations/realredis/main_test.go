@@ -9,6 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
 	"redislocklab/simulations/locks"
 )
 
@@ -39,6 +42,13 @@ func await(done <-chan error) error {
 	case <-time.After(limit):
 		return context.DeadlineExceeded
 	}
+}
+
+// awaitQueue waits until so many waiters are in the queue of the lock with this key.
+func awaitQueue(t *testing.T, observer redis.UniversalClient, key string, waiters int64) {
+	t.Helper()
+	inQueue := func() bool { return observer.LLen(t.Context(), key+":waiters").Val() == waiters }
+	require.Eventually(t, inQueue, limit, tick, "the waiters have not joined the queue")
 }
 
 // TestMain also runs the second process that some tests need: it is the same test binary with a role.

@@ -19,12 +19,13 @@ func (x *exclusionTest) requireLost(err error) {
 
 func TestServerRestartsDuringAWait(t *testing.T) {
 	testExclusion(t, func(x *exclusionTest, a, b *client) {
+		x.lease = 4 * lease // a busy machine needs time to restart the server
 		a.mustLock()
 		bLocks := b.lockAsync()
-		time.Sleep(lease / 4)
+		x.awaitWaiter()
 		x.server.Kill()
 		x.server.Restart()
-		time.Sleep(lease)
+		time.Sleep(x.lease)
 		x.Empty(bLocks, "A still holds the lock")
 		x.NoError(a.unlock())
 		x.NoError(await(bLocks))
@@ -57,7 +58,7 @@ func TestServerRestartsLaterWithoutData(t *testing.T) {
 		c := x.client("C")
 		a.mustLock()
 		bLocks := b.lockAsync()
-		time.Sleep(lease / 4)
+		x.awaitWaiter()
 		x.server.Kill()
 		time.Sleep(lease)
 		x.requireLost(a.awaitLoss())
@@ -96,7 +97,7 @@ func TestServerIsPausedForLongerThanTheLease(t *testing.T) {
 	testExclusion(t, func(x *exclusionTest, a, b *client) {
 		a.mustLock()
 		bLocks := b.lockAsync()
-		time.Sleep(lease / 4)
+		x.awaitWaiter()
 		x.server.Pause()
 		x.requireLost(a.awaitLoss())
 		time.Sleep(2 * lease) // B's request is then older than its lease, so the reply does not count

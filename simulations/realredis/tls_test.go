@@ -25,7 +25,7 @@ func TestContractOverTLS(t *testing.T) {
 		"--tls-cert-file", cert, "--tls-key-file", key, "--tls-ca-cert-file", cert, "--tls-auth-clients", "no")
 	plain := autoClose(t, redis.NewClient(&redis.Options{Addr: s.Addr(), MaxRetries: -1, DialerRetries: 1}))
 	require.Error(t, plain.Ping(t.Context()).Err(), "the server accepts only TLS")
-	testAllContracts(t, asRedis(s).Connect, asRedis(s).Connect)
+	testAllContracts(t, asRedis(s).Connect)
 }
 
 // certificate writes the certificate that Go uses in its own tests for 127.0.0.1. It returns the files, and
