@@ -25,6 +25,17 @@ var javaRunner []byte
 // javaOptions make Java start quickly: its runs are short.
 const javaOptions = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto"
 
+// compilePatience is the limit of javac. It compiles only the lab's own runner, so only a busy machine makes it slow.
+const compilePatience = 5 * time.Minute
+
+// slownessOf returns the factor for the time limits of a program.
+func slownessOf(command string) time.Duration {
+	if _, _, isJava := commands.CutJava(command); isJava {
+		return javaSlowness
+	}
+	return 1
+}
+
 // forJava returns the command and the environment that run an adapter class, and whether the command names one. It
 // compiles the runner once, into a temporary folder.
 func (p *Program) forJava() (command string, environment []string, err error) {
@@ -33,7 +44,7 @@ func (p *Program) forJava() (command string, environment []string, err error) {
 		return p.command, nil, nil
 	}
 	if p.runner == "" {
-		p.runner, err = compileRunner(startPatience)
+		p.runner, err = compileRunner(compilePatience)
 		if err != nil {
 			return "", nil, err
 		}

@@ -22,6 +22,7 @@ type process struct {
 	listener net.Listener
 	running  io.Closer // ends the program
 	output   output
+	slowness time.Duration // see slownessOf
 
 	calls    chan string        // to the program
 	results  chan string        // of the calls
@@ -64,7 +65,7 @@ func newProcess() *process {
 	return &process{
 		calls: make(chan string, 1), results: make(chan string), requests: make(chan *request), failed: make(chan parent.Ending, 2),
 		between: make(chan string, 1), killed: make(chan struct{}),
-		pending: map[*request]bool{}, isolation: new(isolation), clock: new(ownClock),
+		pending: map[*request]bool{}, isolation: new(isolation), clock: new(ownClock), slowness: 1,
 	}
 }
 
@@ -72,6 +73,7 @@ func newProcess() *process {
 func (source *Program) startProcess() *process {
 	p := newProcess()
 	p.isolation, p.clock = &source.isolation, &source.clock
+	p.slowness = slownessOf(source.command)
 	p.clock.tick()
 	go p.watch() // also while Java compiles
 	command, environment, err := source.forJava()
@@ -196,7 +198,7 @@ func (p *process) finishCall(answer func(*request) reply) bool {
 		case <-p.failed:
 			p.kill()
 			return false
-		case <-time.After(callPatience):
+		case <-time.After(p.slowness * callPatience):
 			p.kill()
 			return false
 		}

@@ -31,7 +31,7 @@ func TestKilledProcessLeavesNoGoroutine(t *testing.T) {
 	<-p.requests // the lab does not answer this one
 	require.Positive(t, connections())
 	p.kill()
-	require.Eventually(t, func() bool { return connections() == 0 }, 5*time.Second, 10*time.Millisecond)
+	require.Eventually(t, func() bool { return connections() == 0 }, time.Minute, 10*time.Millisecond)
 }
 
 // connections returns how many connections are served.

@@ -29,15 +29,15 @@ func (p *Program) CheckTry(connect func() redis.UniversalClient) {
 		return
 	}
 	other := lock.As(1).New(connect(), name)
-	if alwaysWaits(func() { _, _ = other.TryLock(ctx, lease) }) {
+	if alwaysWaits(first.slowness*callPatience, func() { _, _ = other.TryLock(ctx, lease) }) {
 		p.inRealTime[1].refuse(failure(i18n.Text(`the program waits in "try", which must return false at once if another process holds the lock`)))
 	}
 	_ = holder.Unlock(ctx)
 }
 
-// alwaysWaits reports whether a call does not return, or takes long each time. A single call may be slow because the
-// program is still loading, or because the machine is busy.
-func alwaysWaits(call func()) bool {
+// alwaysWaits reports whether a call does not return within patience, or takes long each time. A single call may be
+// slow because the program is still loading, or because the machine is busy.
+func alwaysWaits(patience time.Duration, call func()) bool {
 	const repetitions, long = 3, time.Second
 	for range repetitions {
 		began, returned := time.Now(), make(chan struct{})
@@ -47,7 +47,7 @@ func alwaysWaits(call func()) bool {
 		}()
 		select {
 		case <-returned:
-		case <-time.After(callPatience):
+		case <-time.After(patience):
 			return true
 		}
 		if time.Since(began) < long {

@@ -22,7 +22,7 @@ func TestAlwaysWaits(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				defer time.Sleep(time.Hour) // until the last call has returned
 				calls := 0
-				require.Equal(t, test.want, alwaysWaits(func() {
+				require.Equal(t, test.want, alwaysWaits(callPatience, func() {
 					calls++
 					time.Sleep(test.durations[calls-1])
 				}))

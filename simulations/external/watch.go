@@ -18,13 +18,16 @@ const (
 	longestCall   = 30 * time.Second // in addition to the time limit of a wait
 	maxCommands   = 5000             // of a call that does not wait for the lock
 
+	// Java gets so many times as long. It loads classes on their first use, which takes many seconds on a busy machine.
+	javaSlowness = 6
+
 	watchInterval = time.Second / 4
 )
 
 // watch reports a program that does not go on, or does not return from a call. Until the process is killed, it counts as
 // progress of the judge that there is a time limit.
 func (p *process) watch() {
-	var w watcher
+	w := watcher{slowness: p.slowness}
 	for range time.Tick(watchInterval) {
 		if p.isKilled() {
 			return
@@ -66,6 +69,8 @@ func (p *process) look() sight {
 
 // watcher measures time by counting looks, because a laptop may sleep.
 type watcher struct {
+	slowness time.Duration // see slownessOf
+
 	last   sight
 	silent time.Duration // since the last progress
 	inCall time.Duration
@@ -87,9 +92,9 @@ func (w *watcher) check(now sight) (reason string) {
 		return ""
 	}
 	name, _, _ := strings.Cut(*now.call, " ")
-	patience, limit := callPatience, longestCall+timeLimitOf(*now.call)
+	patience, limit := w.slowness*callPatience, w.slowness*longestCall+timeLimitOf(*now.call)
 	if now.progress <= 1 {
-		patience = startPatience
+		patience = w.slowness * startPatience
 	}
 	switch {
 	case w.silent >= patience:

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/commands"
 )
 
 func TestEveryCallEnds(t *testing.T) {
@@ -27,10 +29,20 @@ func TestEveryCallEnds(t *testing.T) {
 			return sight{call: &lock, progress: look, commands: 1000 * int(look)}
 		}, `the program has not returned from "lock" within 1m30s`},
 	} {
-		w, reason := new(watcher), ""
+		w, reason := &watcher{slowness: 1}, ""
 		for look := int64(0); look < int64(time.Hour/watchInterval) && reason == ""; look++ {
 			reason = w.check(test.at(look))
 		}
 		require.Equal(t, test.want, reason, name)
 	}
+}
+
+func TestJavaGetsMoreTime(t *testing.T) {
+	w := &watcher{slowness: slownessOf(commands.Java("Lock", "."))}
+	silent, reason := sight{call: new("try 1000"), progress: 5}, ""
+	for reason == "" {
+		reason = w.check(silent)
+	}
+	require.Equal(t, `the program has not answered "try" for 1m0s`, reason)
+	require.EqualValues(t, 1, slownessOf("python3 adapter.py"))
 }
