@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -108,6 +109,7 @@ func TestARaceThatBreaksInSomeRunIsBroken(t *testing.T) {
 // Redisson acquires a free lock with one script. It releases it with another, and then deletes a key in which that script
 // has saved its result.
 func TestCommandsOfRedisson(t *testing.T) {
+	testlevel.Long(t)
 	c := programColumns()[0] // it has the simulated clock, so no renewal can come in between
 	require.Equal(t, "RLock with lease", c.Name)
 	c.program.start(t, t)

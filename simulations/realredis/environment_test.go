@@ -12,11 +12,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 )
 
 // Every error names the problem, and does not contain the password.
 func TestFromEnvironmentRejectsBadURLs(t *testing.T) {
+	testlevel.Long(t) // the client retries for seconds, within a timeout
 	withoutDNS(t)
 	wrong, _ := fakeServer(t, "-WRONGPASS invalid username-password pair for s3cret\r\n")
 	old, _ := fakeServer(t, "-ERR Error running script: @user_script: 1: Unknown Redis command called from script\r\n")
