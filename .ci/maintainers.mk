@@ -46,7 +46,7 @@ room:
 long-test = go test -tags long -vet=off -timeout 40m
 
 # The long tests of these packages run in real time, so each has the processor to itself.
-real-time-packages := $(addprefix redislocklab/simulations/,external userlock)
+real-time-packages := $(addprefix redislocklab/simulations/,beyond external userlock)
 
 check-tests:
 	$(long-test) $(or $(slow_flags),$(SLOW_FLAGS)) -p 1 $(filter $(real-time-packages),$(PACKAGES))
