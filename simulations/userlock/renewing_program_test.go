@@ -26,7 +26,7 @@ func TestSequencesInRealTime(t *testing.T) {
 	testlevel.Long(t)
 	server := realredis.Start(t)
 	connect := realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}
-	play := func(t *testing.T, bug, name string) (Finding, Conclusion) {
+	play := func(t *testing.T, bug, name string, renews ...string) (Finding, Conclusion) {
 		notifies := name == "work-after-wait" // elsewhere, the report of a loss would make up for the bug
 		lock := programWith(t, renewingPrefix+bug)
 		if notifies {
@@ -35,7 +35,7 @@ func TestSequencesInRealTime(t *testing.T) {
 		s := &session{request: request{Lock: lock}, t: t}
 		s.useKind()
 		defer s.kind.(*program).processes.Close()
-		s.traits = races.Traits{Renews: []string{"TryLock", "Lock"}, Notifies: notifies}
+		s.traits = races.Traits{Renews: renews, Notifies: notifies}
 		race, err := races.Find(name)
 		require.NoError(t, err)
 		step := s.serverStep(connect, race, InRealTime)
@@ -48,6 +48,14 @@ func TestSequencesInRealTime(t *testing.T) {
 	}
 	var all sync.WaitGroup
 	defer all.Wait()
+	for _, race := range []string{"try-after-loss", "use-after-loss"} {
+		all.Go(func() {
+			t.Run(race+" if only Lock renews", func(t *testing.T) {
+				found, _ := play(t, "", race, "Lock")
+				require.Equal(t, verdict.Holds, found.Verdict, "%s%s", found.Reason, found.Run)
+			})
+		})
+	}
 	for _, test := range []struct {
 		bug, race string
 		want      Consequence
@@ -61,9 +69,9 @@ func TestSequencesInRealTime(t *testing.T) {
 	} {
 		all.Go(func() {
 			t.Run(test.bug, func(t *testing.T) {
-				found, _ := play(t, "", test.race)
+				found, _ := play(t, "", test.race, "TryLock", "Lock")
 				require.Equal(t, verdict.Holds, found.Verdict, "%s", found.Run)
-				found, c := play(t, test.bug, test.race)
+				found, c := play(t, test.bug, test.race, "TryLock", "Lock")
 				require.True(t, c.isViolation(found), "%s", found.Run)
 				require.Equal(t, test.want, found.Consequence(), "%s", found.Run)
 			})

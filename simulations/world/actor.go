@@ -58,6 +58,7 @@ func (a *Actor) TryLock(ttl time.Duration) {
 func (a *Actor) Lock(ttl, timeLimit time.Duration) {
 	ttl, timeLimit = a.world.clock.argument(ttl), a.world.clock.Scaled(timeLimit)
 	a.process.StartCall("Lock", func(t *sim.RunToken) { _ = a.waitLock(t, ttl, timeLimit) })
+	a.world.leaseAwaited = false
 }
 
 // Unlock leaves the critical section and releases the lock.
