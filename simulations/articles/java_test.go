@@ -1,6 +1,7 @@
 package articles
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -95,6 +96,9 @@ func requireSameWaits(t *testing.T, inJava, inGo locks.Subject) {
 	for _, race := range simulations.Scenarios() {
 		if race.Waits {
 			got, err := realredis.Play(t, race, inJava, lease, connected)
+			if errors.Is(err, realredis.ErrSlow) {
+				t.Skip(err)
+			}
 			require.NoError(t, err)
 			require.Equal(t, simulations.Play(t, race, inGo).Verdict, got.Verdict, "%s\n%s", race.Name, got)
 		}

@@ -47,7 +47,7 @@ func (c cuttableConn) Write(request []byte) (int, error) {
 		return c.Conn.Write(request[:len(request)/2])
 	}
 	n, err := c.Conn.Write(request)
-	time.Sleep(lease / 50) // the server must read the request before it notices the close
+	_, _ = c.Conn.Read(make([]byte, 1)) // the server has executed the request when its reply begins
 	return n, err
 }
 
@@ -68,7 +68,8 @@ func TestConnectionIsCutDuringACommand(t *testing.T) {
 				bLocks := b.lockAsync()
 				cutter.cutNext(x.name) // a renewal
 				x.Eventually(func() bool { return cutter.cuts.Load() == 2 }, limit, tick, "no renewal")
-				time.Sleep(lease + lease/6) // between two renewals
+				time.Sleep(lease)
+				x.awaitRenewal() // the next command is Unlock
 				x.NoError(a.Context().Err(), "the next renewal has kept it")
 
 				cutter.cutNext(x.name) // Unlock

@@ -123,6 +123,15 @@ func (x *exclusionTest) awaitWaiter() {
 	awaitQueue(x.t, autoClose(x.t, x.server.Client()), x.subject.KeyOf(x.name), 1)
 }
 
+// awaitRenewal returns just after the next renewal, so a third of the lease before the one that follows.
+func (x *exclusionTest) awaitRenewal() {
+	x.t.Helper()
+	observer := autoClose(x.t, x.server.Client())
+	end := func() time.Duration { return observer.PExpireTime(x.t.Context(), x.subject.KeyOf(x.name)).Val() }
+	before := end()
+	x.Eventually(func() bool { return end() > before }, limit, tick, "no renewal")
+}
+
 func (x *exclusionTest) entered(c *client) {
 	x.mu.Lock()
 	defer x.mu.Unlock()

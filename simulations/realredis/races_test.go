@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -28,6 +29,7 @@ func TestVerdictsOfAllRaces(t *testing.T) {
 	for range 3 {
 		servers = append(servers, asRedis(realredis.Start(t)))
 	}
+	var begun, played atomic.Int64
 	for _, scenario := range simulations.Scenarios() {
 		if scenario.OwnServers {
 			continue
@@ -40,12 +42,15 @@ func TestVerdictsOfAllRaces(t *testing.T) {
 				if subject.Nodes > 1 { // each server must reply within a tenth of the lease, which is short for a busy machine
 					lease *= 3
 				}
+				begun.Add(1)
 				report := playInTime(t, scenario, subject, lease, servers[:max(1, subject.Nodes)]...)
+				played.Add(1)
 				report.Require(t, simulations.Cell(scenario.Name, i), scenario.About)
 			})
 		}
 	}
 	t.Cleanup(func() { // after the parallel tests, and before the servers end
+		require.GreaterOrEqual(t, played.Load(), begun.Load()*9/10, "too many races were skipped, because the machine was too slow")
 		for _, server := range servers {
 			client := server.Connect()
 			defer client.Close()

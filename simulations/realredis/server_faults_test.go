@@ -38,9 +38,9 @@ func TestServerRestartsDuringARenewal(t *testing.T) {
 	testExclusion(t, func(x *exclusionTest, a, b *client) {
 		x.lease = 4 * lease // a busy machine needs time to restart the server
 		a.mustLock()
-		time.Sleep(x.lease / 5)
+		x.awaitRenewal()
 		x.server.Pause()
-		time.Sleep(x.lease/3 - x.lease/10)
+		time.Sleep(x.lease/3 + x.lease/10) // a paused server cannot tell that the next renewal has been sent
 		x.server.Kill()
 		x.server.Restart()
 		time.Sleep(x.lease)
@@ -78,7 +78,7 @@ func TestServerRestartsAtOnceWithoutData(t *testing.T) {
 	testExclusion(t, func(x *exclusionTest, a, b *client) {
 		x.lease = 4 * lease // a busy machine needs time to restart the server
 		a.mustLock()
-		time.Sleep(x.lease / 2) // between two renewals
+		x.awaitRenewal()
 		x.server.Kill()
 		x.server.Restart()
 		b.mustLock()
