@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"os"
 	"strings"
 	"testing"
 
@@ -22,6 +23,29 @@ func TestPlayExitStatus(t *testing.T) {
 	typed := newLab(t)
 	typed.In = strings.NewReader("a\na\na\nt\nb\na\n")
 	require.Contains(t, typed.run(nil, "play", "2"), "Picture:  make report STAGE=2 SCHEDULE=AAAtBA\n")
+}
+
+// make would print an error message after a game that a person has typed and not won.
+func TestTypedGameIsNoErrorOfMake(t *testing.T) {
+	for _, c := range []struct {
+		input, moves string
+		fromMake     bool
+		want         error
+	}{
+		{"/dev/ptmx", "", true, nil},
+		{"/dev/ptmx", "", false, exitStatus(game.Left)},
+		{"/dev/ptmx", "aaa", true, exitStatus(game.Left)},
+		{os.DevNull, "", true, exitStatus(game.Left)},
+	} {
+		input, err := os.Open(c.input)
+		if err != nil {
+			t.Skip(err)
+		}
+		lab := newLab(t)
+		lab.In, lab.fromMake = input, c.fromMake
+		require.Equal(t, c.want, lab.endGame(game.Left, c.moves), "%+v", c)
+		require.NoError(t, input.Close())
+	}
 }
 
 // The replay command of a game works for a promise that the lock does not make, too.
