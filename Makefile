@@ -21,10 +21,13 @@ ifneq ($(wildcard $(MODULES)),)
 export GOPROXY := file://$(shell pwd | sed -f simulations/locklab/url.sed)/$(MODULES),$(shell go env GOPROXY)
 endif
 
+# $(call setting-of,NAME,name) returns a variable that make reads itself. It can also be typed in lower case.
+setting-of = $(if $(filter command,$(origin $2)),$($2),$($1))
+
 # These settings make compiling much faster; see "Build settings" in simulations/docs/testing.md. They are exported, so
 # that the go commands that the lab starts use the same compiled packages. Benchmarks measure the default build.
 FAST_BUILD ?= $(if $(filter bench bench-explore,$(MAKECMDGOALS)),0,1)
-ifneq ($(or $(fast_build),$(FAST_BUILD)),0)
+ifneq ($(call setting-of,FAST_BUILD,fast_build),0)
 user-flags := $(shell GOTOOLCHAIN=local go env GOFLAGS 2> /dev/null)
 export GOFLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/redis/...=-dwarf=false -l' -ldflags=-w -trimpath $(user-flags)
 export GOGC ?= 400
@@ -62,7 +65,7 @@ lab:
 	@$(build-lab)
 
 help help-more:
-	@cat simulations/commands/help/$@$(if $(filter zh% zH% Zh% ZH%,$(or $(lab_lang),$(LAB_LANG))),.zh-CN).txt
+	@cat simulations/commands/help/$@$(if $(filter zh% zH% Zh% ZH%,$(call setting-of,LAB_LANG,lab_lang)),.zh-CN).txt
 
 # Exercises are left out, because a reader's solution may not compile yet.
 PACKAGES = $(shell go list -e ./... | grep -v /exercise)

@@ -10,22 +10,24 @@ postgres-module := simulations/shop/postgres
 
 has-redis = command -v redis-server > /dev/null
 no-redis = echo 'redis-server is not installed (apt-get install redis-server, or brew install redis).' >&2
-saves-results = $(or $(save),$(SAVE))
 
 # Measurements
 
-peers:
-	@$(has-redis) || echo 'Without redis-server, some races are not run.' >&2
-	@echo 'Building the adapters of the libraries, and running the races ...' >&2
-	@cd $(peers-module) && sh ../locklab/compile.sh -test . && go test -c -vet=off -o ../../.build/peers . && \
-		../../.build/peers -test.run '^TestShow$$' -show "$${race:-$${RACE:-all}}" $(if $(saves-results),-save)
+# For these two targets, the lab only checks the variables, and prints them for the shell.
+read-variables = variables=$$($(run-lab)) && eval "$$variables"
 
-bench:
+peers: lab
+	@$(read-variables) && { $(has-redis) || echo 'Without redis-server, some races are not run.' >&2; } && \
+		echo 'Building the adapters of the libraries, and running the races ...' >&2 && \
+		cd $(peers-module) && sh ../locklab/compile.sh -test . && go test -c -vet=off -o ../../.build/peers . && \
+		../../.build/peers -test.run '^TestShow$$' -show "$${RACE:-all}" $${SAVE:+-save}
+
+bench: lab
 	@$(has-redis) || { $(no-redis); exit 1; }
-	@echo 'Measuring the locks on a Redis server: this takes minutes ...' >&2
-	@cd $(peers-module) && sh ../locklab/compile.sh -test ./bench && go test -c -vet=off -o ../../.build/bench ./bench && \
-		../../.build/bench -test.run '^TestMeasure$$' -test.timeout 60m -measure $(if $(saves-results),-save)
-	$(if $(saves-results),@$(MAKE) --no-print-directory docs)
+	@$(read-variables) && echo 'Measuring the locks on a Redis server: this takes minutes ...' >&2 && \
+		cd $(peers-module) && sh ../locklab/compile.sh -test ./bench && go test -c -vet=off -o ../../.build/bench ./bench && \
+		../../.build/bench -test.run '^TestMeasure$$' -test.timeout 60m -measure $${SAVE:+-save} && \
+		cd ../.. && if [ -n "$$SAVE" ]; then $(LAB) docs; fi
 
 bench-explore:
 	@echo 'Measuring the speed of the explorer ...' >&2
@@ -46,12 +48,12 @@ room:
 long-test = go test -tags long -vet=off -timeout 40m
 
 # The long tests of these packages run in real time, so each has the processor to itself.
-real-time-packages := $(addprefix redislocklab/simulations/,beyond external userlock)
+real-time-packages := $(addprefix redislocklab/simulations/,articles beyond external userlock)
 
 check-tests:
-	$(long-test) $(or $(slow_flags),$(SLOW_FLAGS)) -p 1 $(filter $(real-time-packages),$(PACKAGES))
+	$(long-test) $(call setting-of,SLOW_FLAGS,slow_flags) -p 1 $(filter $(real-time-packages),$(PACKAGES))
 	@echo '$(long-test) for the other packages'
-	@$(long-test) $(or $(slow_flags),$(SLOW_FLAGS)) $(filter-out $(real-time-packages) %/realredis,$(PACKAGES))
+	@$(long-test) $(call setting-of,SLOW_FLAGS,slow_flags) $(filter-out $(real-time-packages) %/realredis,$(PACKAGES))
 
 test-redis:
 	@$(has-redis) || $(no-redis)
@@ -117,8 +119,8 @@ check-docs: lab
 	go test -vet=off $$(go list ./... | grep /exercise)
 	$(LAB) docs-check
 
-# The race detector needs a C compiler, and runs for the packages in which goroutines meet.
-has-compiler = $(if $(filter 1,$(shell go env CGO_ENABLED)),$(shell command -v $(firstword $(shell go env CC))))
+# The race detector needs a C compiler; with CGO_ENABLED=1, a missing one is an error. It runs for the packages in which goroutines meet.
+has-compiler = $(filter 1,$(shell go env CGO_ENABLED))
 concurrent-packages = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/simulations/bubble% \
 	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/standin %/world
 check-race:

@@ -48,7 +48,8 @@ func Main(args []string) {
 	}}}, nil, nil)
 }
 
-// argumentsFromMake returns the arguments of the command that make asks for, or ends the program with an error.
+// argumentsFromMake returns the arguments of the command that make asks for. It ends the program after an
+// error, and if make only needs the variables.
 func argumentsFromMake(call makeargs.Call) []string {
 	call.Typed = applySettings(call.Typed, os.Stderr)
 	args, note, err := call.Arguments()
@@ -58,6 +59,10 @@ func argumentsFromMake(call makeargs.Call) []string {
 	}
 	for line := range strings.Lines(note) {
 		fmt.Fprint(os.Stderr, drawing.Fill(markdown.Width, line))
+	}
+	if code := makeargs.ForShell(args); code != "" {
+		fmt.Println(code)
+		os.Exit(0)
 	}
 	return args
 }

@@ -38,13 +38,12 @@ func TestCodeThatDoesNotCompile(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(clone, "stage2_owner_token/exercise/lock.go"), starter, 0o644))
 	require.NoError(t, os.WriteFile(filepath.Join(clone, "stage3_lua/exercise/lock.go"), []byte("}\n"), 0o644))
 
-	// An exercise stops neither a lesson, nor the tests, nor another exercise.
+	// An exercise stops neither a lesson nor another exercise. .ci/run checks the same for make test.
 	for _, c := range []struct {
 		line, want string
 		fails      bool
 	}{
 		{"stage3", "make exercise3", false},
-		{"test --dry-run", "redislocklab/stage3_lua redislocklab/stage4_blocking", false},
 		{"exercise3", "\nstage3_lua/exercise/lock.go:1:1: ", true},
 		{"exercise2", "BROKEN  misdelete", true},
 		{"play stag=2 lab_lang=zh", "没有变量 stag", true},

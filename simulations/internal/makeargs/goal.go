@@ -23,12 +23,13 @@ func commandsOf(goal string) (found []commands.Command, number string) {
 	return found, number
 }
 
-func runsLab(goal string) bool {
+// startsLab reports whether make starts the lab for a goal: to run a command, or to read its variables.
+func startsLab(goal string) bool {
 	found, _ := commandsOf(goal)
-	return len(found) > 0 && found[0].Name != ""
+	return len(found) > 0 && (found[0].Name != "" || found[0].Args != nil)
 }
 
-func (c Call) firstGoalOfLab() string { return c.goals[max(slices.IndexFunc(c.goals, runsLab), 0)] }
+func (c Call) firstGoalOfLab() string { return c.goals[max(slices.IndexFunc(c.goals, startsLab), 0)] }
 
 // isTarget reports whether the Makefile has a goal. The table of commands lacks some of those that only make runs.
 func isTarget(goal string) bool {
@@ -48,7 +49,7 @@ func (c Call) checkGoals() error {
 		return i18n.Errorf("Did you mean \"make %s\"?", meant)
 	case laterIsUnknown && len(variablesOf(found...)) > 0:
 		return i18n.Errorf("each value needs its name, without spaces: STAGE=2, or REDIS_URL=redis://HOST:PORT")
-	case runsLab(c.goal):
+	case startsLab(c.goal):
 		return nil
 	}
 	if nearest := nearestTarget(strings.ToLower(c.goal)); nearest != "" {

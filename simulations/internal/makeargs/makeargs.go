@@ -87,14 +87,14 @@ func (c Call) Arguments() (args []string, note string, err error) {
 	return args, c.noteUnused(typed, variablesOf(all...)), nil
 }
 
-// argumentsOf returns the command of a goal, and its arguments. A goal that only make knows has no arguments.
+// argumentsOf returns the command of a goal, and its arguments. A goal that the table lacks has neither.
 func argumentsOf(goal string, typed variables) (commands.Command, []string, error) {
 	candidates, number := commandsOf(goal)
 	if len(candidates) == 0 {
 		return commands.Command{}, nil, nil
 	}
 	command, err := choose(candidates, typed)
-	if err != nil || command.Name == "" {
+	if err != nil {
 		return command, nil, err
 	}
 	args := []string{command.Name}
@@ -108,8 +108,23 @@ func argumentsOf(goal string, typed variables) (commands.Command, []string, erro
 		}
 		args = append(args, words...)
 	}
-	_, _, err = commands.Parse(args)
+	if command.Name != "" {
+		_, _, err = commands.Parse(args)
+	}
 	return command, args, err
+}
+
+// ForShell returns shell code that exports the variables in args and the language, if the goal is one that runs other
+// programs than the lab, such as peers. Otherwise, it returns "".
+func ForShell(args []string) string {
+	if args[0] != "" {
+		return ""
+	}
+	code := "export LAB_LANG=" + i18n.Language()
+	for _, word := range args[1:] {
+		code += " '" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	}
+	return code
 }
 
 // choose returns the command that a goal means. play, replay and report have a second one, for a lock of the user.

@@ -28,6 +28,10 @@ func TestMain(m *testing.M) {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+	if code := ForShell(args); code != "" {
+		fmt.Println(code)
+		return
+	}
 	command, values, _ := commands.Parse(args) // Arguments has checked them
 	fmt.Fprint(os.Stderr, note)
 	fmt.Println(printed(command.Name, values))
@@ -113,9 +117,27 @@ func TestBuildSettings(t *testing.T) {
 	}
 }
 
+func TestVariablesOfTargetsThatRunOtherPrograms(t *testing.T) {
+	const rules = "peers bench: ; @$(read-variables) && echo \"$$RACE|$$SAVE\"\n"
+	for line, want := range map[string]string{
+		"make peers":                            "|",
+		`make peers Race="it's" save=1`:         "it's|1",
+		"SAVE=1 make bench":                     "|1",
+		"SAVE=1 save=1 make bench SAVE=":        "|",
+		"race=overrun make peers RACE=gc-pause": "gc-pause|",
+
+		// These run nothing.
+		"make peers RAEC=gc-pause": "", "make peers gc-pause": "", "make bench SAEV=1": "",
+	} {
+		require.Equal(t, want, typeLine(t, line, rules).output, line)
+	}
+	require.Contains(t, typeLine(t, "make -n check-tests SLOW_FLAGS=-v PACKAGES=x").output, " -v x")
+}
+
 func TestHelpNeedsNoBuild(t *testing.T) {
 	for line, want := range map[string]string{
 		"make": "Lessons", "make help-more": "Tests", "LAB_LANG=zh make help-more": "测试", "LAB_LANG=zh make help LAB_LANG=en": "Lessons",
+		"lab_lang=zh make help": "Lessons", "LAB_LANG=zh make help lab_lang=en": "Lessons",
 		"make help LAB_LANG=ZH": "课程", "make help lab_lang=Zh_CN": "课程", "make help LAB_LANG=zh-cn": "课程", "make help LAB_LANG=cn": "Lessons",
 	} {
 		require.Regexp(t, "^"+want, typeLine(t, line, "build-lab := false\n").output, line)

@@ -1,7 +1,7 @@
 // Package testlevel assigns tests to three levels. Each level includes the ones before it.
 //
 //   - Quick, with go test -short: the stages, the races, every lesson, and one small case of each mechanism.
-//   - Normal, with go test: also every answer, and the other tests on the simulated clock, with small bounds.
+//   - Normal, with go test: also every correct answer, and the other tests on the simulated clock, with small bounds.
 //   - Long, with go test -tags long: also real servers, other languages, the browser, all mutants and wide explorations.
 //
 // A test that uses nothing of this package is quick. The first two levels need only Go and make, and must pass on a busy
