@@ -113,6 +113,7 @@ check-new-client:
 	@mkdir -p .build && cp go.mod .build/new-client.mod && cp go.sum .build/new-client.sum
 	@go get -modfile=.build/new-client.mod $(new-client)
 	@$(long-test) -modfile=.build/new-client.mod -skip TestInVendorFolder ./simulations/internal/shopcheck ./simulations/locktest
+	@go test -tags newclient -vet=off -modfile=.build/new-client.mod -run TestMultiDB ./simulations/beyond
 
 check-docs: lab
 	$(LAB) exercises-check

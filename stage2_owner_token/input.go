@@ -62,11 +62,16 @@ func explain(err error) error {
 }
 
 // checkClientType rejects a nil client, and one with which two processes could hold the lock on
-// different servers. It does not look into a type that wraps a client.
+// different servers. It does not look into your own type that wraps a client.
 func checkClientType(client redis.UniversalClient) error {
 	value := reflect.Indirect(reflect.ValueOf(client))
 	if !value.IsValid() {
 		return fmt.Errorf("%w: the client is nil", ErrInvalid)
+	}
+	if value.Type().String() == "redis.AutoPipeliner" { // it sends through the client in this field
+		if inner := value.FieldByName("pipeliner"); inner.Kind() == reflect.Interface && !inner.IsNil() {
+			value = reflect.Indirect(inner.Elem())
+		}
 	}
 	if choosesItsServer(value.Type().PkgPath(), value.Type().Name()) {
 		return fmt.Errorf("%w: the client is a %v, which can move a held lock to another server", ErrInvalid, value.Type())

@@ -37,7 +37,10 @@ type MultiDBClient struct{ redis.UniversalClient }
 func TestWrappedClientIsAccepted(t *testing.T) {
 	for _, subject := range beyond.Columns() {
 		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
-			for _, client := range []redis.UniversalClient{MultiDBClient{connect()}, &MultiDBClient{connect()}} {
+			pipeliner, err := connect().(*redis.Client).AutoPipeline()
+			require.NoError(t, err)
+			defer pipeliner.Close()
+			for _, client := range []redis.UniversalClient{MultiDBClient{connect()}, &MultiDBClient{connect()}, pipeliner} {
 				lock := subject.Holder([]redis.UniversalClient{client}, "order")
 				taken, err := lock.TryLock(t.Context(), time.Second)
 				require.NoError(t, err, subject.Name)
