@@ -13,7 +13,9 @@ import (
 )
 
 // sell calls work with the lock "stock", whose lease is 10 seconds.
-func sell(ctx context.Context, client *redis.Client, work func()) error {
+func sell(
+	ctx context.Context, client *redis.Client, work func() error,
+) (err error) {
 	lock := setnx.New(client, "stock")
 	acquired, err := lock.TryLock(ctx, 10*time.Second)
 	if err != nil {
@@ -22,28 +24,10 @@ func sell(ctx context.Context, client *redis.Client, work func()) error {
 	if !acquired {
 		return errors.New("another process holds the lock")
 	}
-	work()
-	return lock.Unlock(ctx)
-}
-
-func Example_sell() {
-	server, err := miniredis.Run()
-	if err != nil {
-		panic(err)
-	}
-	defer server.Close()
-	client := redis.NewClient(&redis.Options{Addr: server.Addr()})
-	defer client.Close()
-
-	ctx := context.Background()
-	fmt.Println("A:", sell(ctx, client, func() {
-		fmt.Println("A sells a ticket")
-		fmt.Println("B:", sell(ctx, client, func() { fmt.Println("B sells a ticket") }))
-	}))
-	// Output:
-	// A sells a ticket
-	// B: another process holds the lock
-	// A: <nil>
+	defer func() { // also after a panic, and even if ctx has ended
+		err = errors.Join(err, lock.Unlock(context.WithoutCancel(ctx)))
+	}()
+	return work()
 }
 
 func Example() {
@@ -56,33 +40,20 @@ func Example() {
 	client := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	defer client.Close()
 
-	work := func(ctx context.Context, then func()) {
-		lock := setnx.New(client, "order-42") // one *Lock is one holder
-		taken, err := lock.TryLock(ctx, 10*time.Second)
-		if err != nil {
-			fmt.Println("do not work, the lock may not be ours:", err)
-			return
-		}
-		if !taken {
-			fmt.Println("another process holds the lock: try again later")
-			return
-		}
-		fmt.Println("working")
-		then() // in less than the 10 seconds
-		switch err := lock.Unlock(ctx); {
-		case errors.Is(err, setnx.ErrNotHeld):
-			fmt.Println("the lease ended during the work: another process may have worked too")
-		case err != nil:
-			fmt.Println("not released, the lease ends by itself:", err)
-		default:
-			fmt.Println("done")
-		}
-	}
-
 	ctx := context.Background()
-	work(ctx, func() { work(ctx, nil) }) // a second process tries while the first one works
+	work := func() error {
+		fmt.Println("selling a ticket")
+		return nil
+	}
+	fmt.Println("A:", sell(ctx, client, work))
+	fmt.Println("B:", sell(ctx, client, work)) // A has released the lock
+
+	client.Set(ctx, "lock:{stock}", "another process", time.Minute)
+	fmt.Println("C:", sell(ctx, client, work))
 	// Output:
-	// working
-	// another process holds the lock: try again later
-	// done
+	// selling a ticket
+	// A: <nil>
+	// selling a ticket
+	// B: <nil>
+	// C: another process holds the lock
 }

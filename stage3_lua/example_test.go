@@ -12,6 +12,24 @@ import (
 	lua "redislocklab/stage3_lua"
 )
 
+// sell calls work with the lock "stock", whose lease is 10 seconds.
+func sell(
+	ctx context.Context, client *redis.Client, work func() error,
+) (err error) {
+	lock := lua.New(client, "stock")
+	acquired, err := lock.TryLock(ctx, 10*time.Second)
+	if err != nil {
+		return err
+	}
+	if !acquired {
+		return errors.New("another process holds the lock")
+	}
+	defer func() { // also after a panic, and even if ctx has ended
+		err = errors.Join(err, lock.Unlock(context.WithoutCancel(ctx)))
+	}()
+	return work()
+}
+
 func Example() {
 	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
 	if err != nil {
@@ -22,33 +40,20 @@ func Example() {
 	client := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	defer client.Close()
 
-	work := func(ctx context.Context, then func()) {
-		lock := lua.New(client, "order-42") // one *Lock is one holder
-		taken, err := lock.TryLock(ctx, 10*time.Second)
-		if err != nil {
-			fmt.Println("do not work, the lock may not be ours:", err)
-			return
-		}
-		if !taken {
-			fmt.Println("another process holds the lock: try again later")
-			return
-		}
-		fmt.Println("working")
-		then() // in less than the 10 seconds
-		switch err := lock.Unlock(ctx); {
-		case errors.Is(err, lua.ErrNotHeld):
-			fmt.Println("the lease ended during the work: another process may have worked too")
-		case err != nil:
-			fmt.Println("not released, the lease ends by itself:", err)
-		default:
-			fmt.Println("done")
-		}
-	}
-
 	ctx := context.Background()
-	work(ctx, func() { work(ctx, nil) }) // a second process tries while the first one works
+	work := func() error {
+		fmt.Println("selling a ticket")
+		return nil
+	}
+	fmt.Println("A:", sell(ctx, client, work))
+	fmt.Println("B:", sell(ctx, client, work)) // A has released the lock
+
+	client.Set(ctx, "lock:{stock}", "another process", time.Minute)
+	fmt.Println("C:", sell(ctx, client, work))
 	// Output:
-	// working
-	// another process holds the lock: try again later
-	// done
+	// selling a ticket
+	// A: <nil>
+	// selling a ticket
+	// B: <nil>
+	// C: another process holds the lock
 }

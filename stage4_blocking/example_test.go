@@ -12,6 +12,24 @@ import (
 	blocking "redislocklab/stage4_blocking"
 )
 
+// sell calls work with the lock "stock", whose lease is 10 seconds. It waits
+// for the lock for at most wait.
+func sell(
+	ctx context.Context, client *redis.Client,
+	wait time.Duration, work func() error,
+) (err error) {
+	lock := blocking.New(client, "stock")
+	waitCtx, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	if err := lock.Lock(waitCtx, 10*time.Second); err != nil {
+		return err
+	}
+	defer func() { // also after a panic, and even if ctx has ended
+		err = errors.Join(err, lock.Unlock(context.WithoutCancel(ctx)))
+	}()
+	return work()
+}
+
 func Example() {
 	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
 	if err != nil {
@@ -22,35 +40,20 @@ func Example() {
 	client := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	defer client.Close()
 
-	work := func(limit time.Duration, then func()) {
-		ctx, cancel := context.WithTimeout(context.Background(), limit)
-		defer cancel()
-		lock := blocking.New(client, "order-42") // one *Lock is one holder
-		err := lock.Lock(ctx, 10*time.Second)
-		if errors.Is(err, context.DeadlineExceeded) {
-			fmt.Println("another process held the lock until the time limit: try again later")
-			return
-		}
-		if err != nil {
-			fmt.Println("do not work, the lock may not be ours:", err)
-			return
-		}
-		fmt.Println("working")
-		then() // in less than the 10 seconds
-		switch err := lock.Unlock(ctx); {
-		case errors.Is(err, blocking.ErrNotHeld):
-			fmt.Println("the lease ended during the work: another process may have worked too")
-		case err != nil:
-			fmt.Println("not released, the lease ends by itself:", err)
-		default:
-			fmt.Println("done")
-		}
+	ctx := context.Background()
+	work := func() error {
+		fmt.Println("selling a ticket")
+		return nil
 	}
+	fmt.Println("A:", sell(ctx, client, time.Minute, work))
+	fmt.Println("B:", sell(ctx, client, time.Minute, work)) // A has released the lock
 
-	// A second process tries while the first one works, and waits only for a short time.
-	work(time.Second, func() { work(50*time.Millisecond, nil) })
+	client.Set(ctx, "lock:{stock}", "another process", time.Minute)
+	fmt.Println("C:", sell(ctx, client, 100*time.Millisecond, work))
 	// Output:
-	// working
-	// another process held the lock until the time limit: try again later
-	// done
+	// selling a ticket
+	// A: <nil>
+	// selling a ticket
+	// B: <nil>
+	// C: lock: gave up: context deadline exceeded
 }

@@ -15,13 +15,16 @@ import (
 // buildReport has a bug: work can take longer than the lease.
 func buildReport(
 	ctx context.Context, client *redis.Client, work func(),
-) error {
+) (err error) {
 	lock := blocking.New(client, "report")
-	if err := lock.Lock(ctx, 10*time.Second); err != nil {
+	waitCtx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	if err := lock.Lock(waitCtx, 10*time.Second); err != nil {
 		return err
 	}
+	defer func() { err = lock.Unlock(context.WithoutCancel(ctx)) }()
 	work()
-	return lock.Unlock(ctx)
+	return nil
 }
 
 // Lesson 5 begins with this problem.
