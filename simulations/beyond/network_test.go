@@ -151,15 +151,16 @@ func TestOutageEndsAWaitOneTTLAfterTheFirstFailure(t *testing.T) {
 	}
 }
 
-// A command that gets no reply for longer than the TTL is an outage by itself.
+// Three commands that each get no reply for five seconds are an outage of fifteen.
 func TestTimeOfAFailedCommandCounts(t *testing.T) {
-	for ttl, want := range map[time.Duration]error{2 * time.Second: contract.ErrCut, 10 * time.Second: nil} {
+	for ttl, want := range map[time.Duration]error{14 * time.Second: contract.ErrCut, 16 * time.Second: nil} {
 		withEachLock(t, waitingLocks, ttl, func(t *testing.T, p process) {
 			p.failCommands(func(n int64) bool {
-				if n == 2 {
+				fails := n >= 2 && n <= 4
+				if fails {
 					time.Sleep(5 * time.Second)
 				}
-				return n == 2
+				return fails
 			})
 			require.ErrorIs(t, p.waitBehind(t, 20*time.Second, ttl), want)
 			_ = p.Unlock(t.Context())

@@ -103,6 +103,11 @@ type leaseInfo struct {
 	ttl     time.Duration         // in whole milliseconds, as sent
 	sent    time.Time             // just before the last request, or the last successful renewal
 	lastErr atomic.Pointer[error] // why a waiter has no reply from Redis; nil after a reply
+	refused atomic.Bool           // the last reply to a waiter said that another process holds the lock
+
+	// abandoned is true after Lock has given up and sent a release. That can still arrive, and
+	// would delete a new key with the same token.
+	abandoned bool
 }
 
 // New returns a Lock that is not held. TryLock and Lock report invalid arguments.
@@ -121,13 +126,18 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return l.acquire(ctx, ttl, l.try)
 }
 
-// Lock waits for the lock and acquires it like TryLock. The wait ends with ctx. A lock that is
-// acquired after that is released; if this release is lost, or overtaken on the network,
-// the key stays for one ttl. Errors: those of TryLock. While Redis does not reply, Lock
-// tries again for one ttl at most; if ctx ends meanwhile, it joins both errors.
+// Lock waits for the lock and acquires it like TryLock. The wait ends with ctx, and only ctx
+// limits its time. Errors: those of TryLock.
+//
+// If a request fails, or its reply comes after the lease, Lock asks again. It gives up when at
+// least three requests in a row have failed for one ttl. Each can last as long as the client's
+// timeouts allow, by default five seconds or more. If ctx ends meanwhile, Lock joins both errors.
+//
+// When Lock gives up, or acquires the lock after ctx has ended, it tries once to release the key.
+// If this release is lost, or overtaken on the network, the key stays for one ttl.
 // If its subscription hangs, Lock gets no wake-up, and notices a release within ten seconds.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
-	_, err := l.acquire(ctx, ttl, l.wait)
+	_, err := l.acquire(ctx, ttl, l.waitOrAbandon)
 	return err
 }
 
@@ -181,7 +191,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	return lost
 }
 
-// acquire makes the attempt, which is l.try or l.wait, and stores the new state.
+// acquire makes the attempt, which is l.try or l.waitOrAbandon, and stores the new state.
 func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attemptFunc) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -194,7 +204,7 @@ func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attemptFu
 	if err != nil {
 		return false, err
 	}
-	if l.state == idle {
+	if l.state == idle || l.lease.abandoned {
 		l.lease = &leaseInfo{token: rand.Text()}
 	}
 	l.lease.ttl = ttl.Truncate(time.Millisecond)

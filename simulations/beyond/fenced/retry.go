@@ -11,40 +11,47 @@ import (
 // it has crashed.
 const maxSleep = 10 * time.Second
 
+// minFailures is how many requests in a row must fail before a waiter gives up. A single request
+// can take longer than the TTL, for example on a dead connection, and the next one can still work.
+const minFailures = 3
+
 // retryPolicy decides when a waiter that is not woken sends its next request, and when it
 // gives up.
 type retryPolicy struct {
 	lease        *leaseInfo
 	retried      bool      // the latest request is not the first one
-	failingSince time.Time // when the first of the latest failed requests was sent; zero after a reply
+	failures     int       // how many requests have failed since Redis last found the lock held
+	failingSince time.Time // when the first of them was sent
 }
 
 // afterRefusal returns the delay after a request that found the lock held. retryIn is the delay
 // that lock.lua has suggested.
 func (p *retryPolicy) afterRefusal(retryIn time.Duration, subscribed bool) time.Duration {
 	p.retried = true
-	p.failingSince = time.Time{}
+	p.failures = 0
 	p.lease.lastErr.Store(nil)
+	p.lease.refused.Store(true)
 	if !subscribed { // not yet, or it is not permitted: no release wakes us
 		retryIn = min(retryIn, p.lease.ttl/10)
 	}
 	return min(retryIn, maxSleep)
 }
 
-// givesUp records a failed request, and reports whether the wait ends. It does if Redis rejects
-// the first request, if the client is closed, or if all requests have failed for one TTL.
-// Otherwise the next request finds out whether Redis executed this one.
+// givesUp records a request that has failed, or whose reply came after the lease, and reports
+// whether the wait ends. It does if Redis rejects the first request, if the client is closed, or
+// if minFailures or more requests have failed for one TTL. Otherwise the next request finds out
+// whether Redis executed this one.
 func (p *retryPolicy) givesUp(sent time.Time, err error) bool {
-	if p.failingSince.IsZero() {
+	if p.failures == 0 {
 		p.failingSince = sent
 	}
+	p.failures++
 	rejected := !p.retried && errors.As(err, new(redis.Error))
-	if rejected || errors.Is(err, redis.ErrClosed) || time.Since(p.failingSince) > p.lease.ttl {
-		return true
-	}
+	exhausted := p.failures >= minFailures && time.Since(p.failingSince) >= p.lease.ttl
 	p.retried = true
 	p.lease.lastErr.Store(&err)
-	return false
+	p.lease.refused.Store(false)
+	return rejected || exhausted || errors.Is(err, redis.ErrClosed)
 }
 
 // retryDelay is the time between a failed command and its repetition.

@@ -1,0 +1,90 @@
+package beyond_test
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/contract"
+	"redislocklab/simulations/locks"
+)
+
+// These tests check when Lock gives up on a free lock, and what it leaves behind.
+
+// disturbRequests delays the first n commands that Redis executes, as a client does that resends them after a
+// timeout. Their reply is then replaced by err, unless that is nil.
+func (p process) disturbRequests(n int64, delay time.Duration, err error) {
+	var executed atomic.Int64
+	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		if name := cmds[0].Name(); (name != "evalsha" && name != "eval") || executed.Load() >= n {
+			return send(ctx, cmds)
+		}
+		time.Sleep(delay)
+		if err := send(ctx, cmds); err != nil {
+			return err
+		}
+		executed.Add(1)
+		if err != nil {
+			return clienthook.Fail(cmds, err)
+		}
+		return nil
+	}))
+}
+
+// The delays are around the TTL, because no result may depend on a tie of the simulated clock.
+func TestLockAsksThreeTimes(t *testing.T) {
+	const ttl = 3 * time.Second
+	for _, delay := range []time.Duration{ttl, ttl + time.Nanosecond, 5 * time.Second, time.Minute} {
+		for _, failure := range []error{nil, contract.ErrCut} {
+			withEachLock(t, waitingLocks, fmt.Sprint("twice/", delay, "/", failure), func(t *testing.T, p process) {
+				p.disturbRequests(2, delay, failure)
+				require.NoError(t, p.Locker.(locks.Waiter).Lock(t.Context(), ttl))
+				require.Equal(t, ttl, p.observer.PTTL(t.Context(), orderKey).Val())
+				require.NoError(t, p.Unlock(t.Context()))
+			})
+			withEachLock(t, waitingLocks, fmt.Sprint("three times/", delay, "/", failure), func(t *testing.T, p process) {
+				p.disturbRequests(3, delay, failure)
+				require.Error(t, p.Locker.(locks.Waiter).Lock(t.Context(), ttl))
+				require.Zero(t, p.observer.Exists(t.Context(), orderKey).Val(), "the key is released")
+			})
+		}
+	}
+}
+
+// The release with which Lock gives up can arrive after the next acquisition.
+func TestReleaseOfAnAbandonedWaitDeletesNoNewKey(t *testing.T) {
+	const ttl = time.Second
+	withEachLock(t, waitingLocks, ttl, func(t *testing.T, p process) {
+		require.True(t, contract.Takes(t, p, ttl))
+		require.NoError(t, p.Unlock(t.Context())) // this loads the scripts
+		p.wire.Cut()
+		require.ErrorIs(t, p.Locker.(locks.Waiter).Lock(t.Context(), ttl), contract.ErrCut)
+		p.wire.Mend()
+		sent := p.wire.Arguments()
+
+		require.True(t, contract.Takes(t, p, ttl))
+		for _, late := range sent {
+			require.NoError(t, p.observer.Do(t.Context(), late...).Err())
+		}
+		require.EqualValues(t, 1, p.observer.Exists(t.Context(), orderKey).Val())
+		require.NoError(t, p.Unlock(t.Context()))
+	})
+}
+
+func TestUnlockRepeatsTheReleaseOfAnAbandonedWait(t *testing.T) {
+	const ttl = time.Second
+	withEachLock(t, waitingLocks, ttl, func(t *testing.T, p process) {
+		p.failCommands(func(n int64) bool { return n == 4 })
+		p.disturbRequests(3, ttl, contract.ErrCut)
+		require.ErrorIs(t, p.Locker.(locks.Waiter).Lock(t.Context(), ttl), contract.ErrCut)
+		require.EqualValues(t, 1, p.observer.Exists(t.Context(), orderKey).Val())
+		require.NoError(t, p.Unlock(t.Context()))
+		require.Zero(t, p.observer.Exists(t.Context(), orderKey).Val())
+	})
+}
