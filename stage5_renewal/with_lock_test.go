@@ -1,0 +1,200 @@
+package renewal_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/contract"
+	"redislocklab/simulations/embedded"
+	renewal "redislocklab/stage5_renewal"
+)
+
+const wait = 5 * ttl / 2
+
+var errWork = errors.New("the work has failed")
+
+// call is one call of WithLock, and what can happen to it.
+type call struct {
+	t        *testing.T
+	cancel   context.CancelFunc    // ends the caller's context
+	wire     *contract.Wire        // between WithLock and Redis
+	observer redis.UniversalClient // of another process
+}
+
+func (c call) occupy(lease time.Duration) {
+	require.NoError(c.t, c.observer.Set(c.t.Context(), lockKey, "another process", lease).Err())
+}
+
+func untilItsContextEnds(ctx context.Context) error {
+	<-ctx.Done()
+	return context.Cause(ctx)
+}
+
+func succeeds(call, context.Context) error { return nil }
+
+var badDay = []struct {
+	name   string
+	wait   time.Duration
+	before func(c call)
+	work   func(c call, ctx context.Context) error // nil: it must not be called
+	want   []error                                 // of those in results, exactly these
+	took   time.Duration                           // at most; 0: no time passes
+}{
+	{name: "the work succeeds", work: succeeds},
+	{name: "the work fails", work: func(call, context.Context) error { return errWork }, want: []error{errWork}},
+	{name: "the work panics", work: func(call, context.Context) error { panic(errWork) }, want: []error{errPanic}},
+	{
+		name: "the work outlasts the wait and the lease", wait: wait, took: 10 * ttl,
+		work: func(c call, ctx context.Context) error {
+			sent := c.wire.Sent()
+			time.Sleep(10*ttl - time.Millisecond)
+			require.LessOrEqual(c.t, c.wire.Sent()-sent, 30, "an idle holder only renews, three times per TTL")
+			return ctx.Err()
+		},
+	},
+
+	{name: "the caller has cancelled", wait: wait, before: func(c call) { c.cancel() }, want: []error{context.Canceled}},
+	{
+		name: "the caller cancels the work", want: []error{context.Canceled},
+		work: func(c call, ctx context.Context) error { c.cancel(); return untilItsContextEnds(ctx) },
+	},
+	{
+		name: "the work ignores that the caller cancels", took: 3 * ttl,
+		work: func(c call, _ context.Context) error { c.cancel(); time.Sleep(3*ttl - time.Millisecond); return nil },
+	},
+	{
+		name: "the caller cancels the wait", wait: wait, took: ttl, want: []error{context.Canceled, renewal.ErrNotAcquired},
+		before: func(c call) { c.occupy(2 * ttl); time.AfterFunc(ttl, c.cancel) },
+	},
+
+	{name: "the lock is busy", before: func(c call) { c.occupy(ttl) }, want: []error{renewal.ErrNotAcquired}},
+	{name: "the lock stays busy", wait: wait, took: wait, before: func(c call) { c.occupy(3 * ttl) }, want: []error{renewal.ErrNotAcquired}},
+	{name: "the lock becomes free", wait: wait, took: 2 * ttl, before: func(c call) { c.occupy(ttl) }, work: succeeds},
+	{name: "the wait is negative", wait: -1, want: []error{renewal.ErrInvalid}},
+
+	{name: "Redis is down", before: func(c call) { c.wire.Cut() }, want: []error{contract.ErrCut}},
+	{name: "Redis stays down", wait: wait, took: wait, before: func(c call) { c.wire.Cut() }, want: []error{contract.ErrCut}},
+	{name: "the only reply is lost", before: func(c call) { c.wire.LoseReply() }, want: []error{contract.ErrCut}},
+	{
+		name: "Redis is silent", wait: wait, took: wait, want: []error{context.DeadlineExceeded},
+		before: func(c call) { time.AfterFunc(wait+time.Millisecond, c.wire.Hold().Go) },
+	},
+	{
+		name: "Redis fails while the lock is busy", wait: wait, took: wait, want: []error{contract.ErrCut, context.DeadlineExceeded},
+		before: func(c call) { c.occupy(2 * ttl); time.AfterFunc(2*ttl-time.Millisecond, c.wire.Cut) },
+	},
+
+	{
+		name: "the key is lost, and the work is told", took: ttl / 3, want: []error{renewal.ErrLost},
+		work: func(c call, ctx context.Context) error {
+			c.observer.Del(ctx, lockKey)
+			require.Equal(c.t, renewal.ErrLost, untilItsContextEnds(ctx))
+			return nil
+		},
+	},
+	{
+		name: "the key is lost, and the work ends first", want: []error{renewal.ErrLost},
+		work: func(c call, ctx context.Context) error { return c.observer.Del(ctx, lockKey).Err() },
+	},
+	{
+		name: "Redis falls silent during the work", took: ttl, want: []error{renewal.ErrLost, renewal.ErrNotReleased, contract.ErrCut},
+		work: func(c call, ctx context.Context) error {
+			for range 2 { // the renewals hang
+				time.AfterFunc(ttl, c.wire.Hold().Go)
+			}
+			<-ctx.Done()
+			c.wire.Cut()
+			return nil
+		},
+	},
+	{
+		name: "the release fails", want: []error{errWork, renewal.ErrNotReleased, contract.ErrCut},
+		work: func(c call, _ context.Context) error { c.wire.Cut(); return errWork },
+	},
+}
+
+var (
+	errPanic = errors.New("the panic has reached the caller")
+	results  = []error{
+		errWork, errPanic, context.Canceled, context.DeadlineExceeded, contract.ErrCut,
+		renewal.ErrNotAcquired, renewal.ErrLost, renewal.ErrNotReleased, renewal.ErrInvalid, renewal.ErrNotHeld,
+	}
+)
+
+func TestWithLockOnABadDay(t *testing.T) {
+	for _, test := range badDay {
+		t.Run(test.name, func(t *testing.T) {
+			embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+				ctx, cancel := context.WithCancel(t.Context())
+				defer cancel()
+				client := connect()
+				c := call{t, cancel, contract.NewWire(t, client), connect()}
+				if test.before != nil {
+					test.before(c)
+				}
+
+				start, worked := time.Now(), false
+				err := recovering(func() error {
+					return renewal.WithLock(ctx, client, "order", ttl, test.wait, func(ctx context.Context) error {
+						worked = true
+						return test.work(c, ctx)
+					})
+				})
+				require.Equal(t, test.work != nil, worked)
+				require.ElementsMatch(t, test.want, resultsIn(err), "%v", err)
+				require.Equal(t, test.want == nil, err == nil, "%v", err)
+				require.LessOrEqual(t, time.Since(start), test.took)
+
+				if errors.Is(err, renewal.ErrNotReleased) {
+					time.Sleep(2 * time.Millisecond)
+					c.wire.Mend()
+					time.Sleep(2 * ttl) // the lock is no longer renewed
+				}
+				c.wire.Mend()
+				require.Contains(t, []string{"", "another process"}, c.observer.Get(t.Context(), lockKey).Val(), "the key is left")
+
+				time.Sleep(3 * ttl) // until the other process is done
+				repeated := renewal.WithLock(t.Context(), client, "order", ttl, 0, func(context.Context) error { return nil })
+				require.NoError(t, repeated)
+			})
+		})
+	}
+}
+
+func recovering(f func() error) (err error) {
+	defer func() {
+		if recover() == errWork {
+			err = errPanic
+		}
+	}()
+	return f()
+}
+
+func resultsIn(err error) (found []error) {
+	for _, result := range results {
+		if errors.Is(err, result) {
+			found = append(found, result)
+		}
+	}
+	return found
+}
+
+func TestWorkHasTheDeadlineOfTheCaller(t *testing.T) {
+	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+		ctx, cancel := context.WithTimeout(t.Context(), 10*ttl+time.Millisecond)
+		defer cancel()
+		want, _ := ctx.Deadline()
+		err := renewal.WithLock(ctx, connect(), "order", ttl, wait, func(ctx context.Context) error {
+			deadline, _ := ctx.Deadline()
+			require.Equal(t, want, deadline)
+			return untilItsContextEnds(ctx)
+		})
+		require.ErrorIs(t, err, context.DeadlineExceeded)
+		require.Equal(t, want, time.Now())
+	})
+}
