@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
-	"github.com/redis/rueidis"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/i18n"
@@ -16,8 +15,8 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// column is a library with its settings. "default" means those in the library's README, and "tuned" those that a
-// careful user would choose.
+// column is a library with its settings. "default" means those in the library's README. The other columns have those of
+// snippets.go, and "without tracking" adds DisableCache.
 type column struct {
 	locks.Subject
 	needsServer bool     // it uses client tracking, which only a real server has
@@ -34,15 +33,11 @@ func (c column) inRealTime(race world.Scenario) bool {
 func columns() []column {
 	return []column{
 		{heading: i18n.Mark("redis-|lock|default"), Subject: locks.Subject{Name: i18n.Mark("redislock default"), New: func(c redis.UniversalClient, n string) locks.Locker { return NewRedislock(c, n) }}},
-		{heading: i18n.Mark("redis-|lock|tuned"), Subject: locks.Subject{Name: i18n.Mark("redislock tuned"), New: func(c redis.UniversalClient, n string) locks.Locker { return NewCarefulRedislock(c, n) }}},
+		{heading: "redis-|lock", Subject: redislockSnippet()},
 		{heading: i18n.Mark("redsync|default"), Subject: locks.Subject{Name: i18n.Mark("redsync default"), NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewRedsync(crashablePools(c), n) }}},
-		{heading: i18n.Mark("redsync|tuned"), Subject: locks.Subject{Name: i18n.Mark("redsync tuned"), NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
-		{heading: i18n.Mark("redsync|on 3|servers"), Subject: locks.Subject{Name: i18n.Mark("redsync on 3 servers"), Nodes: 3, NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewCarefulRedsync(crashablePools(c), n) }}},
-		{heading: i18n.Mark("rueidis-|lock|without|tracking"), Subject: locks.Subject{Name: i18n.Mark("rueidislock without tracking"), Key: rueidislockKey, New: func(c redis.UniversalClient, n string) locks.Locker {
-			lock := NewRueidislock(rueidis.ClientOption{DisableCache: true}, n)
-			lock.Options.ClientBuilder = bridgeWithoutTracking(c)
-			return lock
-		}}},
+		{heading: i18n.Mark("redsync|on 1|server"), Subject: redsyncSnippet(i18n.Mark("redsync on 1 server"), 1)},
+		{heading: i18n.Mark("redsync|on 3|servers"), Subject: redsyncSnippet(i18n.Mark("redsync on 3 servers"), 3)},
+		{heading: i18n.Mark("rueidis-|lock|without|tracking"), Subject: rueidislockSnippet()},
 		{heading: i18n.Mark("rueidis-|lock|with|tracking"), Subject: locks.Subject{Name: i18n.Mark("rueidislock with tracking"), Key: rueidislockKey}, needsServer: true},
 	}
 }
@@ -73,11 +68,6 @@ func (c column) run(t *testing.T, race world.Scenario) verdict.Report {
 	}
 	if c.needsServer {
 		return untilBroken(c.runs(race), func() verdict.Report { return c.runOnServer(t, race) })
-	}
-	if original := c.Subject; race.Name == "partition" {
-		c.NewOn = func(clients []redis.UniversalClient, name string) locks.Locker {
-			return waitForSlowReplies(original.Holder(clients, name))
-		}
 	}
 	return simulations.Play(t, race, c.Subject)
 }
@@ -117,13 +107,4 @@ func playInTime(t *testing.T, race world.Scenario, subject locks.Subject, lease 
 		t.Fatal(err)
 	}
 	return report
-}
-
-// waitForSlowReplies lets rueidislock wait three seconds for a reply instead of 20 ms. The network of the race
-// partition is slower than that, and a busy machine can be as well.
-func waitForSlowReplies(lock locks.Locker) locks.Locker {
-	if r, ok := lock.(*Rueidislock); ok {
-		r.Options.TryNextAfter = 3 * time.Second
-	}
-	return lock
 }

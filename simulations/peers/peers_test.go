@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+	"github.com/redis/rueidis"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
@@ -21,6 +22,7 @@ import (
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
@@ -89,7 +91,7 @@ func TestFeatures(t *testing.T) {
 			cell := func(race string) verdict.Verdict { return simulations.Expected(race, lock.Name) }
 			require.Equal(t, shown(cell), documented[i] == "yes", "%s: %s", lock.Name, feature)
 		}
-		for i, name := range []string{"redislock tuned", "redsync on 3 servers", "rueidislock without tracking"} {
+		for i, name := range []string{"redislock", "redsync on 3 servers", "rueidislock without tracking"} {
 			cell := func(race string) verdict.Verdict {
 				scenario, err := simulations.FindScenario(race, simulations.Scenarios())
 				require.NoError(t, err)
@@ -119,9 +121,15 @@ func find(t *testing.T, name string) column {
 	return columns()[i]
 }
 
+// These are features of the calls of a library, which the functions of snippets.go hide.
 func TestCancelAndDoubleRelease(t *testing.T) {
 	doubleRelease, cancels := goFeatures.of("double release"), goFeatures.of("cancel")
-	for i, subject := range append(beyond.Columns(), find(t, "redislock tuned").Subject, find(t, "redsync tuned").Subject, find(t, "rueidislock without tracking").Subject) {
+	rueidislock := locks.Subject{Name: "rueidislock", New: func(client redis.UniversalClient, name string) locks.Locker {
+		lock := NewRueidislock(rueidis.ClientOption{DisableCache: true}, name)
+		lock.Options.ClientBuilder = bridgeWithoutTracking(client)
+		return lock
+	}}
+	for i, subject := range append(beyond.Columns(), find(t, "redislock default").Subject, find(t, "redsync default").Subject, rueidislock) {
 		if subject.Nodes > 1 { // quorum has its own test
 			continue
 		}
@@ -157,11 +165,11 @@ func TestReferencedLines(t *testing.T) {
 	}{
 		{"github.com/bsm/redislock", "redislock.go", 25, "getrange"},
 		{"github.com/bsm/redislock", "redislock.go", 60, `if token == ""`},
-		{"github.com/bsm/redislock", "redislock.go", 80, "c.obtain(ctx"},
 		{"github.com/bsm/redislock", "redislock.go", 214, "do not retry"},
 		{"github.com/bsm/redislock", "redislock.go", 222, "Token string"},
 		{"github.com/go-redsync/redsync/v4", "redsync.go", 75, "number of times"},
 		{"github.com/go-redsync/redsync/v4", "mutex.go", 49, "validity"},
+		{"github.com/go-redsync/redsync/v4", "mutex.go", 108, "defer cancel()"},
 		{"github.com/go-redsync/redsync/v4", "mutex.go", 125, "m.release"},
 		{"github.com/redis/rueidis", "rueidislock/lock.go", 260, "ctx.Deadline()"},
 		{"github.com/redis/rueidis", "rueidislock/lock.go", 183, "deadline"},
@@ -169,6 +177,7 @@ func TestReferencedLines(t *testing.T) {
 		{"github.com/redis/rueidis", "rueidislock/lock.go", 293, "delkey"},
 		{"github.com/redis/rueidis", "rueidislock/lock.go", 296, "cancel()"},
 		{"github.com/redis/rueidis", "rueidislock/lock.go", 359, "<-done"},
+		{"github.com/redis/rueidis", "rueidislock/lock.go", 401, "m.timeout"},
 	} {
 		dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", reference.module).Output()
 		require.NoError(t, err)

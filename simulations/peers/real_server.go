@@ -37,7 +37,6 @@ func (c column) runOnServer(t *testing.T, race world.Scenario) verdict.Report {
 	c.New = func(client redis.UniversalClient, name string) locks.Locker {
 		lock := NewRueidislock(rueidis.ClientOption{}, name)
 		lock.Options.ClientBuilder = bridgeWithTracking(client.(*redis.Client))
-		waitForSlowReplies(lock)
 		if err := lock.open(ttl); err != nil { // before the race begins
 			t.Fatal(err)
 		}

@@ -3,7 +3,6 @@ package peers
 import (
 	"context"
 	"errors"
-	"math"
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
@@ -16,7 +15,7 @@ import (
 type Redsync struct {
 	sync    *redsync.Redsync
 	key     string
-	options []redsync.Option
+	options func(ttl time.Duration) []redsync.Option
 	ttl     time.Duration // of the mutex
 	mutex   *redsync.Mutex
 }
@@ -31,13 +30,15 @@ func Pools(clients []redis.UniversalClient) (pools []redsyncredis.Pool) {
 
 // NewRedsync returns a lock with the key lock:{name}, on one or several servers.
 func NewRedsync(pools []redsyncredis.Pool, name string) *Redsync {
-	return &Redsync{sync: redsync.New(pools...), key: key(name)}
+	return &Redsync{sync: redsync.New(pools...), key: key(name), options: func(ttl time.Duration) []redsync.Option {
+		return []redsync.Option{redsync.WithExpiry(ttl)}
+	}}
 }
 
 // open creates the mutex at the first call, because the TTL is one of its options.
 func (r *Redsync) open(ttl time.Duration) *redsync.Mutex {
 	if r.mutex == nil || r.ttl != ttl {
-		r.ttl, r.mutex = ttl, r.sync.NewMutex(r.key, append(r.options, redsync.WithExpiry(ttl))...)
+		r.ttl, r.mutex = ttl, r.sync.NewMutex(r.key, r.options(ttl)...)
 	}
 	return r.mutex
 }
@@ -60,7 +61,7 @@ func (r *Redsync) Unlock(ctx context.Context) error {
 	return err
 }
 
-// CarefulRedsync tries until the context ends. Its Context ends when the validity of the lock ends.
+// CarefulRedsync has the options of withRedsync, so it tries until the context ends. Its Context ends when the validity of the lock ends.
 type CarefulRedsync struct {
 	Redsync
 	ctx  context.Context
@@ -70,10 +71,7 @@ type CarefulRedsync struct {
 // NewCarefulRedsync returns a lock with the key lock:{name}, on one or several servers.
 func NewCarefulRedsync(pools []redsyncredis.Pool, name string) *CarefulRedsync {
 	r := &CarefulRedsync{Redsync: *NewRedsync(pools, name)}
-	r.options = []redsync.Option{
-		redsync.WithTries(math.MaxInt),
-		redsync.WithRetryDelay(100 * time.Millisecond), // as often as redislock
-	}
+	r.options = mutexOptions
 	return r
 }
 

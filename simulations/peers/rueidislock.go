@@ -9,8 +9,8 @@ import (
 	"github.com/redis/rueidis/rueidislock"
 )
 
-// Rueidislock uses github.com/redis/rueidis/rueidislock like its README for one server: one key, which is renewed after
-// half of its validity.
+// Rueidislock uses github.com/redis/rueidis/rueidislock with lockerOption: one key, which is renewed after half of
+// its validity.
 type Rueidislock struct {
 	Options rueidislock.LockerOption // except KeyValidity, which is the TTL
 
@@ -22,9 +22,9 @@ type Rueidislock struct {
 
 // NewRueidislock returns a lock with the key rueidislock:0:{name}. The caller closes it.
 func NewRueidislock(client rueidis.ClientOption, name string) *Rueidislock {
-	return &Rueidislock{name: "{" + name + "}", shared: &shared{}, Options: rueidislock.LockerOption{
-		ClientOption: client, KeyMajority: 1, NoLoopTracking: true,
-	}}
+	options := lockerOption("", 0)
+	options.ClientOption = client
+	return &Rueidislock{name: "{" + name + "}", shared: &shared{}, Options: options}
 }
 
 // shared is the locker that all locks of a process share.

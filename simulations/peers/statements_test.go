@@ -31,11 +31,11 @@ func TestRedislockWithTheSameToken(t *testing.T) {
 	}
 }
 
-// rueidislock sends the end of the lease as a time of its own clock. If the clock of the server is ahead by more than the
-// lease, the lease has ended there at once, and two processes hold the lock.
+// rueidislock sends the end of the lease as a time of its own clock, and renews after half of the lease. If the clock of
+// the server is ahead by more than that, the lease ends there before the renewal, and two processes hold the lock.
 func TestRueidislockOnAServerWithAnotherTime(t *testing.T) {
-	const lease = 5 * time.Second
-	for ahead, both := range map[time.Duration]bool{0: false, lease + time.Second: true} {
+	const lease = 10 * time.Minute
+	for ahead, both := range map[time.Duration]bool{lease/2 - time.Minute: false, lease/2 + time.Minute: true} {
 		server := miniredis.RunT(t)
 		server.SetTime(time.Now().Add(ahead))
 		connect := func() *Rueidislock {
@@ -45,6 +45,7 @@ func TestRueidislockOnAServerWithAnotherTime(t *testing.T) {
 		}
 		a, b := connect(), connect()
 		require.True(t, contract.Takes(t, a, lease))
+		server.FastForward(lease / 2)
 		taken := contract.Takes(t, b, lease)
 		t.Logf("the clock of the server is ahead by %s, and the lease is %s: both hold the lock: %t", ahead, lease, taken)
 		require.Equal(t, both, taken)

@@ -117,7 +117,11 @@ func (c column) explore(t *testing.T) verdict.Report {
 		subject = c.program.running.Subject()
 	} else {
 		subject.NewOn = func(clients []redis.UniversalClient, name string) locks.Locker {
-			return withoutWait{c.Holder(clients, name)}
+			lock := c.Holder(clients, name)
+			if s, ok := lock.(*snippetLock); ok {
+				s.once = true
+			}
+			return withoutWait{lock}
 		}
 	}
 	return explorer.Explore(t, subject, explorer.Bounds{Actors: 2, Expiries: 1, Check: []judge.Invariant{judge.OwnerOnly}})

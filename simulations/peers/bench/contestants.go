@@ -57,7 +57,7 @@ func contestants() []contestant {
 			return lock
 		}},
 		contestant{name: "redsync", waits: true, new: func(p *process, name string) locks.Locker {
-			return peers.NewRedsync(peers.Pools(p.clients()[:1]), name)
+			return peers.NewCarefulRedsync(peers.Pools(p.clients()[:1]), name)
 		}},
 		contestant{name: "rueidislock", waits: true, renews: true, new: func(p *process, name string) locks.Locker {
 			return p.rueidis().Another(name)
@@ -121,7 +121,6 @@ func (p *process) rueidis() *peers.Rueidislock {
 				return p.wire.dial(ctx, "tcp", addr)
 			},
 		}, "")
-		p.locker.Options.TryNextAfter = 3 * time.Second // with the default, a reply that takes 20 ms fails the measurement
 	}
 	return p.locker
 }

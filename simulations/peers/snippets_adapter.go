@@ -9,16 +9,18 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/rueidis/rueidislock"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 )
 
-// snippet is a function of snippets_test.go, bound to its client and key.
+// snippet is a function of snippets.go, bound to its client and key.
 type snippet func(ctx context.Context, ttl, wait time.Duration, work func(context.Context) error) error
 
 // snippetLock makes a snippet a lock of the lab. The snippet runs in a goroutine, and its work lasts until Unlock,
 // or until its context ends.
 type snippetLock struct {
 	run     snippet
+	once    bool            // TryLock gives up before a second attempt
 	held    context.Context // that of the work
 	endWork func() error    // returns the result of the snippet; nil if no work is running
 }
@@ -29,7 +31,11 @@ const shortWait = 950 * time.Millisecond
 var errSnippetCrashed = errors.New("the process has crashed in the snippet")
 
 func (s *snippetLock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	err := s.start(ctx, ttl, shortWait)
+	wait := shortWait
+	if s.once {
+		wait = time.Millisecond
+	}
+	err := s.start(ctx, ttl, wait)
 	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) || errors.Is(err, redsync.ErrFailed) {
 		return false, nil
 	}
@@ -86,23 +92,23 @@ func (s *snippetLock) start(ctx context.Context, ttl, wait time.Duration) error 
 func redislockSnippet() locks.Subject {
 	return locks.Subject{Name: "redislock", New: func(client redis.UniversalClient, name string) locks.Locker {
 		return &snippetLock{run: func(ctx context.Context, ttl, wait time.Duration, work func(context.Context) error) error {
-			return withRedislock(ctx, client, "lock:{"+name+"}", ttl, wait, work)
+			return withRedislock(ctx, client, key(name), ttl, wait, work)
 		}}
 	}}
 }
 
-func redsyncSnippet(nodes int) locks.Subject {
-	return locks.Subject{Name: "redsync", Nodes: nodes, NewOn: func(clients []redis.UniversalClient, name string) locks.Locker {
+func redsyncSnippet(column string, nodes int) locks.Subject {
+	return locks.Subject{Name: column, Nodes: nodes, NewOn: func(clients []redis.UniversalClient, name string) locks.Locker {
 		servers := redsync.New(crashablePools(clients)...)
 		return &snippetLock{run: func(ctx context.Context, ttl, wait time.Duration, work func(context.Context) error) error {
-			return withRedsync(ctx, servers, "lock:{"+name+"}", ttl, wait, work)
+			return withRedsync(ctx, servers, key(name), ttl, wait, work)
 		}}
 	}}
 }
 
 // rueidislockSnippet runs without client tracking, which the embedded server lacks. changes alter the options.
 func rueidislockSnippet(changes ...func(*rueidislock.LockerOption)) locks.Subject {
-	subject := locks.Subject{Name: "rueidislock", Key: func(name string) string { return "rueidislock:0:{" + name + "}" }}
+	subject := locks.Subject{Name: i18n.Mark("rueidislock without tracking"), Key: rueidislockKey}
 	subject.New = func(client redis.UniversalClient, name string) locks.Locker {
 		return &snippetLock{run: func(ctx context.Context, ttl, wait time.Duration, work func(context.Context) error) error {
 			option := lockerOption("unused.invalid:0", ttl) // the bridge opens no connection

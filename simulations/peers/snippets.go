@@ -14,6 +14,7 @@ import (
 )
 
 // simulations/docs/choosing-a-lock.md shows these functions for readers to copy, so they use nothing of the lab.
+// The tables of verdicts and the benchmark use the same options.
 
 func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
@@ -43,13 +44,19 @@ func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	return work(held)
 }
 
+func mutexOptions(ttl time.Duration) []redsync.Option {
+	return []redsync.Option{
+		redsync.WithExpiry(ttl),
+		redsync.WithTries(math.MaxInt), // the default gives up after 32
+		redsync.WithFailFast(true),     // a majority does not wait for the rest
+	}
+}
+
 func withRedsync(ctx context.Context, servers *redsync.Redsync, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	mutex := servers.NewMutex(key, redsync.WithExpiry(ttl),
-		redsync.WithTries(math.MaxInt), // the default gives up after 32
-		redsync.WithRetryDelay(100*time.Millisecond))
+	mutex := servers.NewMutex(key, mutexOptions(ttl)...)
 	if err := mutex.LockContext(waiting); err != nil {
 		return err
 	}
@@ -67,8 +74,10 @@ func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 	return rueidislock.LockerOption{
 		ClientOption: rueidis.ClientOption{InitAddress: []string{address}},
 		KeyValidity:  ttl,
-		KeyMajority:  1,           // one server; the same in all processes
-		TryNextAfter: time.Second, // the limit for a reply
+		KeyMajority:  1,               // one server; the same everywhere
+		TryNextAfter: 3 * time.Second, // the limit for a reply
+		// Without this, each renewal causes the next one at once.
+		NoLoopTracking: true,
 	}
 }
 
@@ -92,10 +101,12 @@ func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 		return err
 	}
 
-	working, cancel := context.WithCancel(held)
+	working, cancel := context.WithCancel(ctx)
 	defer cancel()
-	forget := context.AfterFunc(ctx, cancel)
-	defer forget()
+	context.AfterFunc(held, cancel)
 	err = work(working)
-	return errors.Join(err, held.Err()) // release reports no loss
+	if held.Err() != nil { // release reports no loss
+		return errors.Join(err, rueidislock.ErrNotLocked)
+	}
+	return err
 }
