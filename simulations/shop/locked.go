@@ -34,7 +34,7 @@ func SellWithLock(ctx context.Context, client *redis.Client, db DB, order Order)
 		return ErrBusy
 	}
 	// An error of Unlock cannot undo the sale, and the lease ends anyway.
-	defer lock.Unlock(context.WithoutCancel(ctx))
+	defer lock.Unlock(context.WithoutCancel(ctx)) // stage 3 sends nothing once ctx has ended
 	return Sell(ctx, db, order)
 }
 
@@ -51,8 +51,9 @@ func SellWithWatchdog(
 	defer lock.Unlock(ctx)
 
 	// Stop when the request ends, and also when the lock is lost.
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	context.AfterFunc(lock.Context(), cancel)
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	held := lock.Context()
+	context.AfterFunc(held, func() { cancel(context.Cause(held)) })
 	return Sell(ctx, db, order)
 }

@@ -69,3 +69,22 @@ func TestTransactReturnsTheErrorOfItsWork(t *testing.T) {
 		require.False(t, committed)
 	})
 }
+
+func TestTransactPassesOnTheCause(t *testing.T) {
+	for name, result := range map[string]func(context.Context) error{
+		"the work notices the end": context.Context.Err,
+		"the work succeeds":        func(context.Context) error { return nil },
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			committed, cause := false, errors.New("the cause")
+			ctx, cancel := context.WithCancelCause(t.Context())
+			err := Transact(ctx, slowDB{&committed}, func(struct{}) error {
+				cancel(cause)
+				return result(ctx)
+			})
+			require.ErrorIs(t, err, context.Canceled, name)
+			require.ErrorIs(t, err, cause, name)
+			require.False(t, committed, name)
+		})
+	}
+}
