@@ -18,10 +18,18 @@ func SellWithConditionalUpdate(
 		if err != nil {
 			return err
 		}
-		if !ok {
-			return ErrSoldOut
+		if ok {
+			return tx.AddTicket(ctx, order.Buyer)
 		}
-		return tx.AddTicket(ctx, order.Buyer)
+		// This may be a retry by the buyer who got the last ticket.
+		has, err := tx.HasTicket(ctx, order.Buyer)
+		if err != nil {
+			return err
+		}
+		if has {
+			return ErrHasTicket
+		}
+		return ErrSoldOut
 	})
 }
 
