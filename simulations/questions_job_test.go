@@ -63,20 +63,16 @@ func lockOnly(unlocks bool) shopcheck.Job {
 
 func lockAndRecord(onSent func(shop.Reports)) shopcheck.Job {
 	return func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
-		lock := renewal.New(client, "report")
-		taken, err := lock.TryLock(ctx, ttl)
-		if err != nil || !taken {
-			return err
-		}
-		defer lock.Unlock(ctx)
-		done, err := reports.IsDone(ctx, period)
-		if err != nil || done {
-			return err
-		}
-		if err := reports.Send(ctx, period); err != nil {
-			return err
-		}
-		onSent(reports)
-		return reports.MarkDone(ctx, period)
+		return renewal.WithLock(ctx, client, "report", ttl, 0, func(ctx context.Context) error {
+			done, err := reports.IsDone(ctx, period)
+			if err != nil || done {
+				return err
+			}
+			if err := reports.Send(ctx, period); err != nil {
+				return err
+			}
+			onSent(reports)
+			return reports.MarkDone(ctx, period)
+		})
 	}
 }

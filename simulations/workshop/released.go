@@ -12,14 +12,16 @@ import (
 	"redislocklab/simulations/userlock"
 )
 
-// releasedStarters has, for each exercise of the shop, the beginning of the SHA-256 of its earlier starters.
+// releasedStarters has, for some exercises, the beginning of the SHA-256 of their earlier starters.
 var releasedStarters = map[int][]string{
+	5:  {"cdcc3e686e4d7da2"},
 	9:  {"e7d39f8297e8ec4b"},
 	10: {"91f6a21297e73e69"},
 	11: {"83303dfc30178b2b"},
 	12: {"d0013a330795f5a5"},
 	13: {"2d1b5b8104a9b22c"},
 	14: {"34e2a9aad1569473", "0c4ded846b7655d7"},
+	16: {"7abace5f63d28a0e"},
 }
 
 // isReleasedStarter reports whether text is an earlier starter. A reader who has kept one has not begun the exercise.

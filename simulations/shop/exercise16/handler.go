@@ -1,6 +1,6 @@
 // Exercise 16: run a job once.
 //
-// Each of three instances calls RunJob once a minute, with the current hour as the period.
+// Each of three instances calls RunJob once a minute, with the scheduled hour in UTC as the period.
 // Their clocks differ by a few seconds. The report of each hour should go out once, but it
 // arrives again and again. shop.Reports is in simulations/shop/job.go.
 //   - Without a fault, start the report of each period exactly once.
@@ -28,15 +28,8 @@ func RunJob(
 	reports shop.Reports, period string,
 ) error {
 	// TODO: find the mistake, and correct it.
-	lock := renewal.New(client, "report")
-	taken, err := lock.TryLock(ctx, ttl)
-	if err != nil || !taken {
-		return err // the next call tries again
+	work := func(ctx context.Context) error {
+		return reports.Send(ctx, period)
 	}
-	defer lock.Unlock(ctx) // if this fails, the lease ends anyway
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	context.AfterFunc(lock.Context(), cancel) // stop if the lock is lost
-
-	return reports.Send(ctx, period)
+	return renewal.WithLock(ctx, client, "report", ttl, 0, work)
 }

@@ -5,6 +5,7 @@ package postgres
 import (
 	"context"
 	"database/sql"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -16,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/shopcheck"
+	renewal "redislocklab/stage5_renewal"
 )
 
 // The statements of shop.Reports.
@@ -34,6 +36,9 @@ const (
 	jobReceiver = "JOB_RECEIVER"
 )
 
+// exitBusy is the exit code of an instance that has found the lock held.
+const exitBusy = 10
+
 // runInstance is the process of an instance. It calls the answer once, and fails if that returns an error. SIGTERM cancels
 // the call.
 func runInstance(t *testing.T) {
@@ -46,7 +51,11 @@ func runInstance(t *testing.T) {
 	defer client.Close()
 
 	reports := realReports{pool, os.Getenv(jobReceiver)}
-	require.NoError(t, buyOf[16].(shopcheck.Job)(ctx, client, reports, reportPeriod))
+	err = buyOf[16].(shopcheck.Job)(ctx, client, reports, reportPeriod)
+	if errors.Is(err, renewal.ErrNotAcquired) {
+		os.Exit(exitBusy)
+	}
+	require.NoError(t, err)
 }
 
 // realReports is shop.Reports with PostgreSQL and an HTTP server.

@@ -64,17 +64,24 @@ func (s *jobService) awaitError(instance *exec.Cmd) {
 	require.Equal(s.t, 1, instance.ProcessState.ExitCode())
 }
 
-// callOnce requires that a call of the job succeeds.
-func (s *jobService) callOnce() { require.NoError(s.t, s.startInstance().Wait()) }
-
-// callUntilDone is the scheduler, with a second in place of a minute. It makes one more call after the record is stored.
-func (s *jobService) callUntilDone() {
-	for end := time.Now().Add(limit); !s.isDone(); {
-		require.True(s.t, time.Now().Before(end), "no instance has completed the report")
-		time.Sleep(time.Second)
-		s.callOnce()
+// callOnce calls the job, which must succeed unless the lock is held.
+func (s *jobService) callOnce() (busy bool) {
+	instance := s.startInstance()
+	err := instance.Wait()
+	if instance.ProcessState.ExitCode() == exitBusy {
+		return true
 	}
-	s.callOnce()
+	require.NoError(s.t, err)
+	return false
+}
+
+// callUntilDone is the scheduler, with a second in place of a minute. It makes one more call after the first success.
+func (s *jobService) callUntilDone() {
+	for end := time.Now().Add(limit); s.callOnce(); time.Sleep(time.Second) {
+		require.True(s.t, time.Now().Before(end), "no instance has completed the report")
+	}
+	require.True(s.t, s.isDone(), "the job has returned nil without a record")
+	require.False(s.t, s.callOnce())
 }
 
 func (s *jobService) isDone() bool {

@@ -24,8 +24,7 @@ var jobFaults = []struct {
 	happen             func(s *jobService, first *exec.Cmd)
 }{
 	{"no fault", 1, 1, func(s *jobService, first *exec.Cmd) {
-		s.callOnce()
-		s.callOnce()
+		require.True(s.t, s.callOnce(), "busy is not done")
 		s.build.answer()
 		s.deliver.answer()
 		require.NoError(s.t, first.Wait())
