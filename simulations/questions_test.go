@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/alicebob/miniredis/v2"
@@ -62,10 +64,11 @@ func TestTheClientLeaves(t *testing.T) {
 	request := func(handle func(r *http.Request, disconnect func()) error) (result error) {
 		ctx, disconnect := context.WithCancel(t.Context())
 		server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			_, _ = io.ReadAll(r.Body) // until then, net/http does not notice a disconnect
 			result = handle(r, disconnect)
 		}))
 		defer server.Close() // waits for the handler
-		r, err := http.NewRequestWithContext(ctx, http.MethodGet, server.URL, nil)
+		r, err := http.NewRequestWithContext(ctx, http.MethodPost, server.URL, strings.NewReader("{}"))
 		require.NoError(t, err)
 		_, err = server.Client().Do(r)
 		require.ErrorIs(t, err, context.Canceled)
@@ -97,8 +100,18 @@ func TestTheClientLeaves(t *testing.T) {
 		redisServer.FastForward(ttl)
 	}
 
-	require.True(t, contract.Takes(t, stage3.New(client, "order"), ttl))
 	err := request(func(r *http.Request, disconnect func()) error {
+		return renewal.WithLock(r.Context(), client, "order", ttl, 0, func(ctx context.Context) error {
+			disconnect()
+			<-ctx.Done()
+			return ctx.Err()
+		})
+	})
+	log("%s, WithLock(r.Context()): the work ends with: %v", stage5.Name, err)
+	require.ErrorIs(t, err, context.Canceled)
+
+	require.True(t, contract.Takes(t, stage3.New(client, "order"), ttl))
+	err = request(func(r *http.Request, disconnect func()) error {
 		disconnect()
 		return renewal.New(client, "order").Lock(r.Context(), ttl)
 	})
