@@ -8,7 +8,7 @@
 //     our token. Context has the values of the ctx that acquired the lock, but neither it nor the
 //     watchdog ends with that ctx.
 //  2. Stop. Unlock first ends the context with cause ErrNotHeld, and waits for the watchdog, which
-//     returns at once. No renewal may follow.
+//     returns at once unless it is waiting for a reply of Redis. No renewal may follow.
 //  3. Report the loss. End the context with your own error ErrLost as its cause if a renewal finds
 //     no key or another token, or when 99 percent of the TTL has passed since the last successful
 //     SET or renewal was sent, even while a command hangs. After an error of Redis, try again at
@@ -87,7 +87,8 @@ func New(client redis.UniversalClient, name string) *Lock {
 }
 
 // TryLock acquires the lock for ttl. It returns false if another process holds it, and
-// ErrLost if the lease was over before the reply arrived.
+// ErrLost if the lease was over before the reply arrived. Unlike stage 2, it also returns false
+// if the client has sent SET twice; our key then stays until its lease ends.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
