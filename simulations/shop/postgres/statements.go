@@ -36,6 +36,15 @@ const (
 	credit      = `UPDATE wallets SET balance = balance + $2 WHERE id = $1`
 )
 
+// A service that cannot trust a repeated request stores the amount, and compares it. shop.WalletTx cannot do that.
+const (
+	addAmount = `ALTER TABLE orders ADD amount int`
+
+	addOrderWithAmount = `INSERT INTO orders (wallet_id, id, amount) VALUES ($1, $2, $3)
+ON CONFLICT DO NOTHING`
+	isSameOrder = `SELECT wallet_id = $1 AND amount = $3 FROM orders WHERE id = $2`
+)
+
 // The statements that shop.GuardedTx adds.
 const (
 	decrementStock = `UPDATE events SET stock = stock - 1 WHERE id = $1 AND stock > 0`

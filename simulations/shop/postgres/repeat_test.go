@@ -1,0 +1,74 @@
+//go:build unix
+
+package postgres
+
+import (
+	"database/sql"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/shop"
+	"redislocklab/simulations/shop/postgres/internal/pgtest"
+)
+
+// A buyer repeats an order if its commit got no reply, also when that commit has sold the last ticket.
+func TestOwnerOfTheLastTicketRepeatsTheOrder(t *testing.T) {
+	if buyOf == nil {
+		runWithExercises(t, ".answer")
+		return
+	}
+	pg, client := pgtest.Start(t), realredis.Start(t).Client(patient)
+	for name, h := range map[string]shopcheck.Handler{"update": shopHandler(t, "update"), "answer 14": answerOf14(t)} {
+		data := newStore(t, pg, client, h, shopcheck.Situation{Stock: 1, UniqueKey: true})
+		buy := func(buyer string) error {
+			return h.New(0)(t.Context(), client, newDatabase(data.pool, eventID), shop.Order{Buyer: buyer})
+		}
+		require.NoError(t, buy("Ann"), name)
+		require.ErrorIs(t, buy("Ann"), shop.ErrHasTicket, name)
+		require.ErrorIs(t, buy("Bob"), shop.ErrSoldOut, name)
+	}
+}
+
+func answerOf14(t *testing.T) shopcheck.Handler {
+	e, _ := shopcheck.ExerciseIn("simulations/shop/exercise14")
+	h, err := e.Handler(func(int) any { return buyOf[e.Number] })
+	require.NoError(t, err)
+	return h
+}
+
+// The payment's lesson prints these statements. Each repeat begins before the first request has committed.
+func TestRepeatedPaymentIsComparedWithItsOrder(t *testing.T) {
+	db := pgtest.Start(t).NewSchema(t).Open(t, "checkout")
+	pgtest.Exec(t, db, createOrders)
+	pgtest.Exec(t, db, addAmount)
+	accepts := func(tx *sql.Tx, wallet int, id string, amount int) (same bool) {
+		_, err := tx.Exec(addOrderWithAmount, wallet, id, amount)
+		assert.NoError(t, err)
+		assert.NoError(t, tx.QueryRow(isSameOrder, wallet, id, amount).Scan(&same))
+		assert.NoError(t, tx.Commit())
+		return same
+	}
+	require.True(t, accepts(begin(t, db, "SELECT 1"), walletID, "a new order", price))
+
+	for id, repeat := range map[string]struct {
+		wallet, amount int
+		accepted       bool
+	}{
+		"the same request": {walletID, price, true},
+		"another amount":   {walletID, 5000, false},
+		"another wallet":   {walletID + 1, price, false},
+	} {
+		first, second := begin(t, db, "SELECT 1"), begin(t, db, "SELECT 1")
+		_, err := first.Exec(addOrderWithAmount, walletID, id, price)
+		require.NoError(t, err)
+		accepted := make(chan bool, 1)
+		go func() { accepted <- accepts(second, repeat.wallet, id, repeat.amount) }()
+		pgtest.Await(t, db, 1, pgtest.Blocked, "checkout")
+		require.NoError(t, first.Commit())
+		require.Equal(t, repeat.accepted, <-accepted, id)
+	}
+}
