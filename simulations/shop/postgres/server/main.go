@@ -53,7 +53,13 @@ WHERE NOT EXISTS (SELECT FROM events WHERE id = 1)`
 // sell returns the HTTP status of an order. After an error, the
 // ticket may have been stored; it is safe to repeat the order.
 func sell(ctx context.Context, db *sql.DB, event, buyer int64) (int, error) {
-	tx, err := db.BeginTx(ctx, &sql.TxOptions{Isolation: sql.LevelReadCommitted})
+	// The end of ctx stops everything but the commit. A cancelled commit
+	// stops waiting for the standby, so a failover could lose its ticket.
+	txCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	defer cancel()
+	detach := context.AfterFunc(ctx, cancel)
+	defer detach()
+	tx, err := db.BeginTx(txCtx, &sql.TxOptions{Isolation: sql.LevelReadCommitted})
 	if err != nil {
 		return 0, err
 	}
@@ -83,6 +89,9 @@ func sell(ctx context.Context, db *sql.DB, event, buyer int64) (int, error) {
 	}
 	if !inStock {
 		return http.StatusConflict, nil // the rollback removes the ticket
+	}
+	if !detach() { // ctx has ended already
+		return 0, ctx.Err()
 	}
 	return http.StatusCreated, tx.Commit()
 }
