@@ -85,7 +85,7 @@ func readFiles(folder string, wanted func(name string) bool) (userlock.Files, er
 		if ext != ".go" && ext != ".lua" || hidden || entry.IsDir() || !wanted(name) {
 			continue
 		}
-		files[name], err = readText(filepath.Join(folder, name))
+		files[name], err = readCode(filepath.Join(folder, name))
 		if err != nil {
 			return nil, err
 		}

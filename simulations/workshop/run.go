@@ -68,14 +68,15 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 	return judged, nil
 }
 
-// refuse returns the result for files that are not worth building: they declare a name twice, or lack a method. Without
-// that method, the judge would apply the rules for another kind of lock. A single race can run without it.
+// refuse returns the result for files that are not worth building: they declare a name twice, have a script that Redis
+// rejects, or lack a method. Without that method, the judge would apply the rules for another kind of lock. A single race
+// can run without it.
 func (e Exercise) refuse(request Request) (refusal userlock.Judged, refused bool) {
 	code, valid := parse(request.Files)
 	if !valid {
 		return refusal, false
 	}
-	if sentence := e.clash(code); sentence != "" {
+	if sentence := cmp.Or(e.clash(code), markedScript(request.Files)); sentence != "" {
 		return userlock.Judged{Compiler: strings.TrimSpace(drawing.Fill(markdown.Width-2, sentence))}, true
 	}
 	if request.Race+request.Schedule != "" {
