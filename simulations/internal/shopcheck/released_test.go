@@ -21,7 +21,8 @@ import (
 
 // Users keep printed schedules in tests and bug reports. Each line of the file has a program, a schedule, and the run
 // that release 89198f2 made of them. It is a record of that release, so -update does not rewrite it.
-// Only one step was added by hand: the handler "update" asks for the buyer's ticket after a rejected decrement.
+// Two fixes have added steps: "update" asks for the buyer's ticket after a rejected decrement, and in four runs of
+// "waiter", Lock asks again after a late reply.
 func TestReleasedSchedulesReplayTheSameRun(t *testing.T) {
 	testlevel.Normal(t)
 	text, err := os.ReadFile("testdata/released_runs.txt")
