@@ -76,7 +76,7 @@ var mutants = []mutant{
 		{"lock.go", "context.WithTimeout(context.WithoutCancel(ctx), ", "context.WithTimeout(ctx, "},
 	}},
 	{"won after giving up, and kept", 4, judge.NoOrphan, explorer.Bounds{}, []edit{
-		{"attempt.go", "_, _ = l.release(ctx, lease) ", ""},
+		{"attempt.go", "}\n\t\t_, _ = l.release(ctx, lease) ", "}"},
 	}},
 
 	// Waiting.
@@ -96,7 +96,7 @@ var mutants = []mutant{
 		{"unlock.lua", "if type(receivers) == 'number' and receivers > 0 then", "if receivers then"},
 	}},
 	{"a waiter sleeps past its budget", 4, judge.BoundedWait, explorer.Bounds{Expiries: 2}, []edit{
-		{"lock.go", "l.acquire(ctx, ttl, l.wait)", "l.acquire(context.WithoutCancel(ctx), ttl, l.wait)"},
+		{"lock.go", "l.acquire(ctx, ttl, l.waitOrAbandon)", "l.acquire(context.WithoutCancel(ctx), ttl, l.waitOrAbandon)"},
 	}},
 	{"a waiter sleeps from the reply on", 4, judge.BoundedWait, explorer.Bounds{Faults: 1}, []edit{
 		{"lock.go", "sent.Add(retryIn)", "time.Now().Add(retryIn)"},
