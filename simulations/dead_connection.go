@@ -1,8 +1,6 @@
 package simulations
 
 import (
-	"time"
-
 	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
@@ -18,15 +16,20 @@ var deadConnection = course.Race{
 	Renews:  true,
 	Summary: i18n.Mark("one connection never replies"),
 	Cost:    course.LostEarly,
+	Breaks:  "quorum", // its renewals wait for the previous command of their node, so each loss costs it one node
 	Story: func(w *world.World) {
 		const shortTTL = ttl / 2
 		a, b := w.A, w.B
 		a.TryLock(shortTTL)
 		w.MustOwn(a)
 		a.LoseRequest()
-		w.Advance(shortTTL + time.Second)
-		w.MustKeep(a)
-		a.LoseRequest()
+		w.Advance(shortTTL * 9 / 10)
+		a.LoseRequest() // the first one still hangs, so a lock on several servers loses this one on another server
+		w.Advance(shortTTL * 3 / 10)
+		w.MustKeep(a) // the first lease is over
+		w.Advance(shortTTL)
+		w.MustKeep(a)   // and so is each lease from before the second loss
+		a.LoseRequest() // this renewal still hangs at Unlock
 		w.Advance(shortTTL / 2)
 		a.Unlock()
 		b.TryLock(shortTTL)

@@ -49,8 +49,9 @@ func nodeDown(w *world.World) {
 	w.MustOwn(a)
 	w.Redis[0].Crash()
 	b.TryLock(ttl)
-	w.Advance(ttl)
-	w.MustOwn(a) // A renews the lease on the other nodes
+	w.Check(judge.Honest)
+	w.Advance(ttl + ttl/2)
+	w.MustKeep(a) // A renews the lease on the other nodes
 	a.Unlock()
 	b.TryLock(ttl)
 	w.MustOwn(b)

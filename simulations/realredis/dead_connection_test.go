@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/beyond/quorum"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
@@ -35,6 +36,40 @@ func TestDefaultClientHasADeadConnection(t *testing.T) {
 			require.Greater(t, connection.accepted.Load(), connection.dead.Load(), "a renewal has opened a new connection")
 			require.NoError(t, lock.Unlock(ctx))
 			require.Zero(t, client.Exists(ctx, subject.KeyOf(subject.Name)).Val())
+		})
+	}
+}
+
+// The connections to all three nodes die. quorum keeps its lock only with a short read timeout, as quorum.md says.
+func TestQuorumHasDeadConnections(t *testing.T) {
+	t.Parallel()
+	const ttl = 4 * time.Second
+	servers := []*realredis.Server{realredis.Start(t), realredis.Start(t), realredis.Start(t)}
+	for readTimeout, want := range map[time.Duration]error{0: quorum.ErrLost, ttl / 4: nil} { // 0 is the default
+		t.Run(fmt.Sprint(readTimeout), func(t *testing.T) {
+			t.Parallel()
+			var connections []*proxy
+			var clients []redis.UniversalClient
+			for _, server := range servers {
+				connection := newProxy(t, server)
+				client := autoClose(t, redis.NewClient(&redis.Options{Addr: connection.Addr().String(), ReadTimeout: readTimeout}))
+				connections, clients = append(connections, connection), append(clients, client)
+			}
+			lock := quorum.New(clients, t.Name())
+			require.True(t, contract.Takes(t, lock, ttl))
+			for _, server := range servers { // TryLock does not wait for the last node
+				observer := autoClose(t, server.Client())
+				hasKey := func() bool { return observer.Exists(t.Context(), "lock:{"+t.Name()+"}").Val() == 1 }
+				require.Eventually(t, hasKey, ttl, time.Millisecond)
+			}
+			for _, connection := range connections {
+				connection.killConnections()
+			}
+			select {
+			case <-lock.Context().Done():
+			case <-time.After(ttl + ttl/2):
+			}
+			require.Equal(t, want, context.Cause(lock.Context()))
 		})
 	}
 }

@@ -24,6 +24,9 @@ var ErrLost = errors.New("lock: lost, the lease could not be kept")
 // restarted without its keys within one TTL, or after the clock of a node jumped. Redlock
 // needs clocks that run at the same speed, and nodes that stay down for one TTL after a crash.
 // It has no fencing token (Kleppmann, "How to do distributed locking", 2016).
+//
+// A renewal waits for the previous command of its node, so a dead connection can let the key expire
+// there. Give the clients a ReadTimeout of at most a quarter of the TTL.
 type Lock struct {
 	nodes []*node
 	name  string
