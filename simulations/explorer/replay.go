@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -114,8 +115,9 @@ func (r *Replayer) position(t *testing.T, bounds Bounds, schedule string, anyExp
 func (x *execution) replay(steps string) (Position, error) {
 	if !x.follow(steps) && x.Broken() == nil {
 		next := schedule.Split(steps[len(x.schedule):])[0]
-		return Position{}, i18n.Errorf("step %d of %s, %q, is not enabled there; enabled steps: %s",
+		err := i18n.Errorf("step %d of %s, %q, is not enabled there; enabled steps: %s",
 			len(schedule.Split(x.schedule))+1, schedule.Abbreviate(steps), next, cmp.Or(strings.Join(x.enabled(), " "), i18n.Text("none, because the run has ended")))
+		return Position{}, fmt.Errorf("%w\n%s", err, schedule.MayBeOutdated())
 	}
 	if !x.any(canStep) && x.view.LateRequests == 0 {
 		x.JudgeEnd(ttl)

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -33,11 +34,12 @@ func (l *Lab) replay(args arguments) error {
 	if err != nil {
 		return err
 	}
-	result := run.Verdict.Word()
+	result, timeline := run.Verdict.Word(), run.String()
 	if run.Verdict == verdict.Stopped {
 		result = i18n.Text("not finished, no promise is broken")
+		timeline = schedule.EndsEarly() + "\n\n" + timeline
 	}
-	return l.printRun(args.schedule, subject.Name, result, run.String())
+	return l.printRun(args.schedule, subject.Name, result, timeline)
 }
 
 // replayLock repeats a run of a lock of the user: a schedule or a race.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/testlevel"
 )
 
@@ -40,6 +41,24 @@ func TestSchedulesOfGamesReplay(t *testing.T) {
 	requireReplays(t, newLab(t), nil, "play 1 AstBkAAA FAULTS=2")
 	won := requireReplays(t, newLab(t), nil, "play 2 AAAtBA ACTORS=3")
 	require.NotContains(t, won, "make report", "its picture would have two processes")
+}
+
+func TestReplaySaysThatTheLockMayHaveChanged(t *testing.T) {
+	testlevel.Normal(t)
+	lab := newLab(t)
+	require.Contains(t, lab.run(nil, "replay", "4", "ABtAABBB"), schedule.MayBeOutdated())
+	require.ErrorContains(t, lab.Run([]string{"replay", "4", "AstAABABB"}, false), schedule.MayBeOutdated())
+	require.NotContains(t, lab.run(nil, "replay", "2", "AAAtBA"), schedule.MayBeOutdated())
+	require.NotContains(t, lab.Run([]string{"replay", "2", "A!"}, false).Error(), schedule.MayBeOutdated())
+}
+
+func TestReplayOfALockInAFolderSaysThatItMayHaveChanged(t *testing.T) {
+	testlevel.Long(t)
+	lab := labWithBuiltStages(t)
+	require.Contains(t, lab.run(nil, "replay-lock", "stage2_owner_token", "AA"), schedule.MayBeOutdated())
+	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "AAAAAAAAAAA"}, false), schedule.MayBeOutdated())
+	require.Contains(t, lab.run(nil, "exercise", "3", "AA"), schedule.MayBeOutdated())
+	require.Contains(t, lab.run(exitStatus(1), "exercise", "3", "AAAAAA"), schedule.MayBeOutdated())
 }
 
 func TestSchedulesOfALockInAFolderReplay(t *testing.T) {
