@@ -35,7 +35,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"stage2_owner_token/README.md":            "code race code code race broken-races",
 		"stage3_lua/README.md":                    "code race code code race exploration-summary broken-races",
 		"stage4_blocking/README.md":               "code code race code code race code code race race exploration-summary broken-races",
-		"stage5_renewal/README.md":                "code race code code race code race code code exploration-summary broken-races",
+		"stage5_renewal/README.md":                "code race code code race code code race code code exploration-summary broken-races",
 	}
 	for path, blocks := range want {
 		text, err := os.ReadFile(filepath.Join("../..", path))
