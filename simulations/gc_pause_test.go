@@ -17,48 +17,22 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// A is paused inside Unlock. From stage 3 on, no pause can separate the comparison from the deletion.
-//
-// The test of an early stage passes if it reproduces the bug. With EXPECT=safe, it fails instead.
-func TestGCPause(t *testing.T) {
-	const safe = "is_safe"
-	early := map[string]string{"": "reproduces_the_bug", "safe": safe}[os.Getenv("EXPECT")]
-	require.NotEmpty(t, early, "EXPECT must be safe, or empty")
-
-	run := func(stage, claim string, deletes func(*testing.T) bool) {
-		t.Run(stage+"_"+claim, func(t *testing.T) {
-			switch deleted := deletes(t); {
-			case deleted && claim == safe:
-				t.Error("A has deleted B's lock.")
-			case !deleted && claim != safe:
-				t.Error("This stage no longer has the bug.")
-			}
-		})
-	}
-	run("stage1", early, func(t *testing.T) bool { return pausedUnlockDeletes(t, setnx.New) })
-	run("stage2", early, func(t *testing.T) bool { return pausedUnlockDeletes(t, ownertoken.New) })
-	run("stage3", safe, func(t *testing.T) bool { return pausedUnlockDeletes(t, lua.New) })
-	run("stage4", safe, func(t *testing.T) bool { return pausedUnlockDeletes(t, blocking.New) })
-	run("stage5", safe, func(t *testing.T) bool { return pausedUnlockDeletes(t, renewal.New) })
-}
-
-// pausedUnlockDeletes reports whether A deletes B's lock after a pause inside Unlock.
-func pausedUnlockDeletes[Lock interface {
-	TryLock(context.Context, time.Duration) (bool, error)
-	Unlock(context.Context) error
-}](t *testing.T, newLock func(redis.UniversalClient, string) Lock) bool {
+// pausedUnlockDeletes pauses A inside Unlock, just before the command that deletes the key. It reports whether that
+// command deletes B's lock.
+func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bool {
 	server := miniredis.RunT(t) // its clock moves only with FastForward
 	clientA := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	clientB := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	defer clientA.Close()
 	defer clientB.Close()
-	a, b := newLock(clientA, "order"), newLock(clientB, "order")
+	a, b := newLock(clientA), newLock(clientB)
 
-	taken, err := a.TryLock(t.Context(), 10*time.Second)
-	require.True(t, taken, err)
+	acquired, err := a.TryLock(t.Context(), 10*time.Second)
+	require.NoError(t, err)
+	require.True(t, acquired)
 	t.Log("A acquires the lock for 10s.")
 
-	takenByB := false
+	acquiredByB := false
 	clientA.AddHook(beforeCommand(func(command string) {
 		switch command {
 		case "get":
@@ -66,13 +40,14 @@ func pausedUnlockDeletes[Lock interface {
 		case "del", "evalsha": // A stays paused until this function returns
 			server.FastForward(11 * time.Second)
 			t.Logf("A is paused for 11s, before %s.", command)
-			takenByB, err = b.TryLock(t.Context(), 10*time.Second)
+			acquiredByB, err = b.TryLock(t.Context(), 10*time.Second)
 			require.NoError(t, err)
 			t.Log("A's lease has ended. B acquires the lock.")
 		}
 	}))
+
 	err = a.Unlock(t.Context())
-	require.True(t, takenByB, "B must acquire the lock during the pause")
+	require.True(t, acquiredByB, "B must acquire the lock during the pause")
 	if !server.Exists("lock:{order}") {
 		require.NoError(t, err)
 		t.Log("BUG: A resumes, and deletes B's lock.")
@@ -82,6 +57,12 @@ func pausedUnlockDeletes[Lock interface {
 	t.Log("A resumes, and deletes nothing.")
 	require.NoError(t, b.Unlock(t.Context()))
 	return false
+}
+
+// redisLock is what this test needs of a lock.
+type redisLock interface {
+	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
+	Unlock(ctx context.Context) error
 }
 
 // beforeCommand is a go-redis hook that runs before each command is sent.
@@ -98,4 +79,38 @@ func (beforeCommand) DialHook(h redis.DialHook) redis.DialHook { return h }
 
 func (beforeCommand) ProcessPipelineHook(h redis.ProcessPipelineHook) redis.ProcessPipelineHook {
 	return h
+}
+
+// From stage 3 on, no pause can separate the comparison from the deletion.
+func TestGCPause(t *testing.T) {
+	stages := []struct {
+		name    string
+		newLock func(*redis.Client) redisLock
+		hasBug  bool
+	}{
+		{"stage1", func(c *redis.Client) redisLock { return setnx.New(c, "order") }, true},
+		{"stage2", func(c *redis.Client) redisLock { return ownertoken.New(c, "order") }, true},
+		{"stage3", func(c *redis.Client) redisLock { return lua.New(c, "order") }, false},
+		{"stage4", func(c *redis.Client) redisLock { return blocking.New(c, "order") }, false},
+		{"stage5", func(c *redis.Client) redisLock { return renewal.New(c, "order") }, false},
+	}
+
+	// A stage that has the bug passes if the test reproduces it. With EXPECT=safe, it fails instead.
+	expect := os.Getenv("EXPECT")
+	require.Contains(t, []string{"", "safe"}, expect, "EXPECT must be safe, or empty")
+	for _, stage := range stages {
+		if stage.hasBug && expect != "safe" {
+			t.Run(stage.name+"_reproduces_the_bug", func(t *testing.T) {
+				if !pausedUnlockDeletes(t, stage.newLock) {
+					t.Error("This stage no longer has the bug.")
+				}
+			})
+		} else {
+			t.Run(stage.name+"_is_safe", func(t *testing.T) {
+				if pausedUnlockDeletes(t, stage.newLock) {
+					t.Error("A has deleted B's lock.")
+				}
+			})
+		}
+	}
 }

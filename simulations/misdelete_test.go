@@ -17,51 +17,26 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// A unlocks after its lease has ended. From stage 2 on, the owner token protects B's lock.
-//
-// The test of an early stage passes if it reproduces the bug. With EXPECT=safe, it fails instead.
-func TestMisdelete(t *testing.T) {
-	const safe = "is_safe"
-	early := map[string]string{"": "reproduces_the_bug", "safe": safe}[os.Getenv("EXPECT")]
-	require.NotEmpty(t, early, "EXPECT must be safe, or empty")
-
-	run := func(stage, claim string, deletes func(*testing.T) bool) {
-		t.Run(stage+"_"+claim, func(t *testing.T) {
-			switch deleted := deletes(t); {
-			case deleted && claim == safe:
-				t.Error("A has deleted B's lock.")
-			case !deleted && claim != safe:
-				t.Error("This stage no longer has the bug.")
-			}
-		})
-	}
-	run("stage1", early, func(t *testing.T) bool { return lateUnlockDeletes(t, setnx.New) })
-	run("stage2", safe, func(t *testing.T) bool { return lateUnlockDeletes(t, ownertoken.New) })
-	run("stage3", safe, func(t *testing.T) bool { return lateUnlockDeletes(t, lua.New) })
-	run("stage4", safe, func(t *testing.T) bool { return lateUnlockDeletes(t, blocking.New) })
-	run("stage5", safe, func(t *testing.T) bool { return lateUnlockDeletes(t, renewal.New) })
-}
-
-// lateUnlockDeletes reports whether A deletes B's lock after a pause before Unlock.
-func lateUnlockDeletes[Lock interface {
-	TryLock(context.Context, time.Duration) (bool, error)
-	Unlock(context.Context) error
-}](t *testing.T, newLock func(redis.UniversalClient, string) Lock) bool {
+// lateUnlockDeletes lets A unlock after its lease has ended, and reports whether that deletes B's lock.
+func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	server := miniredis.RunT(t) // its clock moves only with FastForward
 	clientA := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	clientB := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	defer clientA.Close()
 	defer clientB.Close()
-	a, b := newLock(clientA, "order"), newLock(clientB, "order")
+	a, b := newLock(clientA), newLock(clientB)
 
-	taken, err := a.TryLock(t.Context(), 10*time.Second)
-	require.True(t, taken, err)
+	acquired, err := a.TryLock(t.Context(), 10*time.Second)
+	require.NoError(t, err)
+	require.True(t, acquired)
 	t.Log("A acquires the lock for 10s.")
 
 	server.FastForward(11 * time.Second)
 	t.Log("A is paused for 11s, before Unlock.")
-	taken, err = b.TryLock(t.Context(), 10*time.Second)
-	require.True(t, taken, err)
+
+	acquired, err = b.TryLock(t.Context(), 10*time.Second)
+	require.NoError(t, err)
+	require.True(t, acquired)
 	t.Log("A's lease has ended. B acquires the lock.")
 
 	err = a.Unlock(t.Context())
@@ -74,4 +49,44 @@ func lateUnlockDeletes[Lock interface {
 	t.Log("A resumes, and deletes nothing.")
 	require.NoError(t, b.Unlock(t.Context()))
 	return false
+}
+
+// locker is what this test needs of a lock.
+type locker interface {
+	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
+	Unlock(ctx context.Context) error
+}
+
+// From stage 2 on, the owner token protects B's lock.
+func TestMisdelete(t *testing.T) {
+	stages := []struct {
+		name    string
+		newLock func(*redis.Client) locker
+		hasBug  bool
+	}{
+		{"stage1", func(c *redis.Client) locker { return setnx.New(c, "order") }, true},
+		{"stage2", func(c *redis.Client) locker { return ownertoken.New(c, "order") }, false},
+		{"stage3", func(c *redis.Client) locker { return lua.New(c, "order") }, false},
+		{"stage4", func(c *redis.Client) locker { return blocking.New(c, "order") }, false},
+		{"stage5", func(c *redis.Client) locker { return renewal.New(c, "order") }, false},
+	}
+
+	// A stage that has the bug passes if the test reproduces it. With EXPECT=safe, it fails instead.
+	expect := os.Getenv("EXPECT")
+	require.Contains(t, []string{"", "safe"}, expect, "EXPECT must be safe, or empty")
+	for _, stage := range stages {
+		if stage.hasBug && expect != "safe" {
+			t.Run(stage.name+"_reproduces_the_bug", func(t *testing.T) {
+				if !lateUnlockDeletes(t, stage.newLock) {
+					t.Error("This stage no longer has the bug.")
+				}
+			})
+		} else {
+			t.Run(stage.name+"_is_safe", func(t *testing.T) {
+				if lateUnlockDeletes(t, stage.newLock) {
+					t.Error("A has deleted B's lock.")
+				}
+			})
+		}
+	}
 }
