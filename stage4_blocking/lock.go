@@ -1,8 +1,3 @@
-// Package blocking is stage 4: Lock waits for the lock, until its context ends (article 3).
-//
-// The idea is the loop in wait. Each detail has its own file: the four states of a Lock
-// (state.go), the wake-up (subscription.go), the time of the next request (retry.go), a context
-// or a lease that ends during a command (attempt.go), and a Cluster that moves the keys (cluster.go).
 package blocking
 
 import (

@@ -25,11 +25,13 @@ end
 return redis.call('INCR', KEYS[1])
 `
 
-// The script on the handout is the one that TestHandoutOnRedis runs.
+// The script on the handout and in lesson 3 is the one that TestHandoutOnRedis runs.
 func TestHandoutShowsTheTestedScript(t *testing.T) {
-	for _, page := range []string{"handout.md", "handout.zh-CN.md"} {
-		text := strings.ReplaceAll(readDocument(t, "simulations/docs/"+page), "\r\n", "\n")
-		require.Contains(t, text, "```lua\n"+handoutScript+"```")
+	for _, page := range []string{"simulations/docs/handout", "stage3_lua/README"} {
+		for _, ending := range []string{".md", chinese} {
+			text := strings.ReplaceAll(readDocument(t, page+ending), "\r\n", "\n")
+			require.Contains(t, text, "```lua\n"+handoutScript+"```")
+		}
 	}
 }
 
