@@ -20,6 +20,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/articles.md":            "article-verdicts",
 		"simulations/docs/explorer.md":            "play exploration exploration-table faults application-faults",
 		"simulations/docs/test-your-code.md":      "code code",
+		"simulations/docs/your-own-code.md":       "sql code code code code",
 		"simulations/docs/races.md":               "timeline promises races",
 		"simulations/docs/architecture.md":        "package-graph",
 		"simulations/docs/commands.md":            "commands without-make",
@@ -34,7 +35,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"stage1_setnx/README.md":                  "code code race code race broken-races",
 		"stage2_owner_token/README.md":            "code race code code race broken-races",
 		"stage3_lua/README.md":                    "code race code code race exploration-summary broken-races",
-		"stage4_blocking/README.md":               "code code race code code race code code race race exploration-summary broken-races",
+		"stage4_blocking/README.md":               "code code race code code race race race exploration-summary broken-races",
 		"stage5_renewal/README.md":                "code race code code race code code race code code exploration-summary broken-races",
 	}
 	for path, blocks := range want {

@@ -1,0 +1,3 @@
+// Package owncode has the code of the last lesson, simulations/docs/your-own-code.md. All of it is in test files, each of
+// which a reader can copy alone.
+package owncode
