@@ -60,6 +60,8 @@ type Example struct {
 	Help        string // one line of the help; "": only the documentation has the example
 	Note        string // the same for the documentation, if there is no Help
 	WithoutMake string // Markdown: what to type without make, if the command has no Name
+
+	inCourse bool // make help lists it, and not make help-more
 }
 
 // All returns all commands in the order of the help.

@@ -21,7 +21,18 @@ func TestHelpFitsTheScreen(t *testing.T) {
 	for line := range strings.Lines(strings.Join(texts, "\n")) {
 		require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 80, line)
 	}
-	require.LessOrEqual(t, strings.Count(makeHelp("help", false), "\n"), 23, "make help does not pause")
+	require.LessOrEqual(t, strings.Count(makeHelp("help", false), "\n"), 12, "the course needs a dozen commands")
+}
+
+func TestEachCommandIsInOneHelp(t *testing.T) {
+	both := makeHelp("help", false) + makeHelp("help-more", false)
+	for _, c := range table {
+		for _, example := range c.Examples {
+			if example.Help != "" && c.Target != "" {
+				require.Equal(t, 1, strings.Count(both, " "+example.Help+"\n"), example.Help)
+			}
+		}
+	}
 }
 
 func TestHelpFilesAreCurrent(t *testing.T) {
@@ -32,7 +43,7 @@ func TestHelpFilesAreCurrent(t *testing.T) {
 }
 
 func TestDeprecatedRules(t *testing.T) {
-	require.Contains(t, MakeHelp(), "\n\nhelp-more:\n\t@echo 'Tests ")
+	require.Contains(t, MakeHelp(), "\n\nhelp-more:\n\t@echo 'Lessons ")
 	require.Contains(t, MakeHelp(), "'\nelse\nhelp:\n\t@echo '课程 ")
 	require.Equal(t, 1, strings.Count(MakeRules(), "\nreplay: lab\n"))
 }

@@ -26,17 +26,17 @@ const (
 		"4 if none can move, 5 after too many moves, 6 if the player leaves."
 )
 
-// moreGroups are for those who change or teach the lab. They have a help of their own, so that each fits one screen.
-var moreGroups = []string{tests, costs, workshop, documents}
-
-// makeHelp returns the text of the target "help" or "help-more". make prints it from a file in the folder help, to answer
-// without a build.
+// makeHelp returns the text of the target "help", with the commands of the course, or of "help-more", with the others. make
+// prints it from a file in the folder help, to answer without a build.
 func makeHelp(target string, chinese bool) string {
 	language := i18n.Message
 	if chinese {
 		language = func(text string) string { return i18n.Catalogue()[text] }
 	}
-	listed := slices.DeleteFunc(All(), func(c Command) bool { return slices.Contains(moreGroups, c.Group) != (target == "help-more") })
+	listed := All()
+	for i, c := range listed {
+		listed[i].Examples = slices.DeleteFunc(slices.Clone(c.Examples), func(e Example) bool { return e.inCourse != (target == "help") })
+	}
 	return strings.Join(help(listed, language, Command.makeLine), "\n") + "\n"
 }
 

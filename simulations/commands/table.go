@@ -23,16 +23,16 @@ var table = []Command{
 		Source: Clone,
 		Busy:   i18n.Mark("finding your place in the course"),
 		Examples: []Example{
-			{Help: i18n.Mark("do the next step of the course")},
-			{Args: []string{"3"}, Note: i18n.Mark("go on at that lesson: 0 to 5, shop, payment or job")},
+			{Help: i18n.Mark("do the next step of the course"), inCourse: true},
+			{Args: []string{"3"}, Note: i18n.Mark("go on at that lesson: 0 to 5, shop, payment, job or own")},
 		},
 	}, {
 		Group: lessons, Name: "lesson", Target: "stage%", Args: []Arg{inTarget, "SHOW"}, Required: 1, Endless: true,
 		Source: AnySource,
 		Busy:   i18n.Mark("running the races of the lesson"),
 		Examples: []Example{
-			{Args: []string{"0"}, Note: i18n.Mark("see why a lock is needed")},
-			{Args: []string{"1"}, Help: i18n.Mark("read the first of five lessons")},
+			{Args: []string{"0"}, Help: i18n.Mark("see why a lock is needed"), inCourse: true},
+			{Args: []string{"1"}, Help: i18n.Mark("read the first of five lessons"), inCourse: true},
 			{Args: []string{"1", "change"}, Note: i18n.Mark("read only its second part, the solution")},
 			{Args: []string{"1", "more"}, Note: i18n.Mark("read its optional part")},
 		},
@@ -48,7 +48,7 @@ var table = []Command{
 		Source: AnySource,
 		Busy:   i18n.Mark("running the shop"),
 		Examples: []Example{
-			{Help: i18n.Mark("use a lock; then payment and job")},
+			{Help: i18n.Mark("use a lock; then payment and job"), inCourse: true},
 			{Args: []string{"stage5", "pause"}, Note: i18n.Mark("show whether a handler keeps the data right")},
 		},
 	}, {
@@ -68,28 +68,28 @@ var table = []Command{
 		Source: Clone,
 		Busy:   i18n.Mark("building and testing your lock"),
 		Examples: []Example{
-			{Args: []string{"1"}, Help: i18n.Mark("test the lock that you wrote")},
+			{Args: []string{"1"}, Help: i18n.Mark("test the lock that you wrote"), inCourse: true},
 			{Args: []string{"3", "overrun"}, Note: i18n.Mark("run one race on your lock")},
 			{Args: []string{"3", "", "all"}, Note: i18n.Mark("show the task and the whole result")},
 		},
 	}, {
 		Group: exercises, Name: "hint", Target: "hint%", Args: []Arg{inTarget, "N"}, Required: 1,
 		Source:   AnySource,
-		Examples: []Example{{Args: []string{"1", "2"}, Help: i18n.Mark("show the second of three hints")}},
+		Examples: []Example{{Args: []string{"1", "2"}, Help: i18n.Mark("show the second of three hints"), inCourse: true}},
 	}, {
 		Group: exercises, Name: "watch", Target: "watch%", Args: []Arg{inTarget}, Required: 1, Endless: true,
 		Source: Clone,
 		Busy:   i18n.Mark("building and testing your lock"), OwnScreen: true,
-		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("test it after every change")}},
+		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("test your lock after every change")}},
 	}, {
 		Group: exercises, Name: "compare", Target: "compare%", Args: []Arg{inTarget}, Required: 1,
 		Source:   Clone,
 		Busy:     i18n.Mark("building and testing your lock"),
-		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("compare it with a correct lock")}},
+		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("compare it with a correct lock"), inCourse: true}},
 	}, {
 		Group: exercises, Name: "reset", Target: "reset%", Args: []Arg{inTarget}, Required: 1,
 		Source:   Clone,
-		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("start again, and keep your files")}},
+		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("start again, and keep your files"), inCourse: true}},
 	}, {
 		Group: exercises, Name: "progress", Target: "progress", Endless: true,
 		Source:   Clone,
@@ -101,7 +101,7 @@ var table = []Command{
 		Group: races, Name: "race", Target: "race", Args: []Arg{"RACE", "STAGE"},
 		Busy: i18n.Mark("running the race"),
 		Examples: []Example{
-			{Args: []string{"gc-pause", "2"}, Help: i18n.Mark("run one race on one lock")},
+			{Args: []string{"gc-pause", "2"}, Help: i18n.Mark("run one race on one lock"), inCourse: true},
 			{Help: i18n.Mark("list all races and locks")},
 		},
 	}, {
@@ -152,7 +152,7 @@ var table = []Command{
 	{
 		Group: explorer, Name: "play", Target: "play", Args: []Arg{"STAGE", "MOVES", "ACTORS", "EXPIRIES", "FAULTS", "PROMISES"}, Endless: true, OwnScreen: true,
 		Busy:     i18n.Mark("looking for the shortest win"),
-		Examples: []Example{{Args: []string{"2"}, Help: i18n.Mark("break a lock in a game")}},
+		Examples: []Example{{Args: []string{"2"}, Help: i18n.Mark("break a lock in a game"), inCourse: true}},
 	},
 
 	{
@@ -193,10 +193,11 @@ var table = []Command{
 		Examples: []Example{{
 			Help:        i18n.Mark("run the quick tests: a minute"),
 			WithoutMake: "`go test -short -vet=off ./...`",
+			inCourse:    true,
 		}},
 	}, {
 		Group: project, Target: "help-more",
-		Examples: []Example{{Help: i18n.Mark("list checks, costs and documents")}},
+		Examples: []Example{{Help: i18n.Mark("list the other commands"), inCourse: true}},
 	},
 
 	{

@@ -136,7 +136,7 @@ func TestVariablesOfTargetsThatRunOtherPrograms(t *testing.T) {
 
 func TestHelpNeedsNoBuild(t *testing.T) {
 	for line, want := range map[string]string{
-		"make": "Lessons", "make help-more": "Tests", "LAB_LANG=zh make help-more": "测试", "LAB_LANG=zh make help LAB_LANG=en": "Lessons",
+		"make": "Lessons", "make help-more": "Lessons +make diff", "LAB_LANG=zh make help-more": "课程 +make diff", "LAB_LANG=zh make help LAB_LANG=en": "Lessons",
 		"lab_lang=zh make help": "Lessons", "LAB_LANG=zh make help lab_lang=en": "Lessons",
 		"make help LAB_LANG=ZH": "课程", "make help lab_lang=Zh_CN": "课程", "make help LAB_LANG=zh-cn": "课程", "make help LAB_LANG=cn": "Lessons",
 	} {
