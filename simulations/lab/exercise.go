@@ -33,7 +33,7 @@ func (l *Lab) exercise(args arguments) error {
 	if err != nil {
 		return err
 	}
-	view := l.viewOf(e, request, judged, usualWayOn(e))
+	view := l.viewOf(e, request, judged, l.wayOnFrom(e))
 	if args.show == showAll {
 		view.withTask, view.lines = true, allLines
 	}

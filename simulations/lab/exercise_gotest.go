@@ -36,7 +36,7 @@ func CheckSolution(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), markdown.ForFile(os.Stdout)))
+	fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, l.wayOnFrom(e), markdown.ForFile(os.Stdout)))
 	fmt.Fprint(l.Out, "\n", markdown.Render(i18n.Sprintf("Type these commands in the folder `%s`.", l.Root), false))
 	if fails(judged) {
 		t.Fail()

@@ -136,3 +136,12 @@ func (*Lab) handlerRemarks(e workshop.Exercise, _ userlock.Judged) string {
 	first := slices.IndexFunc(all, func(e shopcheck.Exercise) bool { return e.Guarded })
 	return i18n.Sprintf("Not tried: a pause beyond the lease. Exercise %d adds it.", all[first].Number) + "\n\n"
 }
+
+// taught returns the paragraph with which a solved exercise ends, or "" if its lesson goes on instead.
+func taught(e workshop.Exercise) string {
+	shop, _ := shopcheck.ExerciseIn(e.Folder)
+	if shop.Taught == "" {
+		return ""
+	}
+	return i18n.Lookup(shop.Taught) + "\n\n"
+}

@@ -1,13 +1,16 @@
 package lab
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -22,6 +25,9 @@ type exerciseView struct {
 	lines    int  // at most
 	onlyRun  bool // one race or schedule was run, and not the whole exercise
 	withTask bool // the task is printed above the result
+
+	brief     bool   // a failure has only its run and one piece of advice, for make next
+	wrongFile string // replaces that advice: see Lab.wrongFile
 }
 
 // exerciseResult is all that make exercise prints.
@@ -76,6 +82,9 @@ func (l *Lab) resultText(r exerciseView, colours markdown.Colours) string {
 
 // resultParts returns the check that decides, the advice, the run that shows a failure, and what all that means.
 func (l *Lab) resultParts(r exerciseView, colours markdown.Colours) []part {
+	if r.brief {
+		return l.briefParts(r, colours)
+	}
 	e, j, kind := r.Exercise, r.Judged, kindOf(r.Exercise)
 	parts := []part{r.checks(colours), beginning(essential, 3, paragraphs(j.Advice))}
 	if r.onlyRun || !j.Done() {
@@ -87,14 +96,49 @@ func (l *Lab) resultParts(r exerciseView, colours markdown.Colours) []part {
 	remarks := optional(background, paragraphs(kind.remarks(l, e, j)))
 	if j.Done() {
 		remarks.rank = essential // they limit the claim
-		return append(parts, fixed(paragraphs(i18n.Lookup(kind.done))), remarks)
+		return append(parts, fixed(paragraphs(i18n.Lookup(kind.done))), remarks, fixed(paragraphs(taught(e))))
 	}
 	return append(parts, optional(essential, paragraphs(stepProgress(e, j))), l.explanation(e, j), remarks)
 }
 
+// briefParts is resultParts for a failure in the course. It has no remarks, and does not name promises or explorations,
+// because the lessons introduce those later.
+func (l *Lab) briefParts(r exerciseView, colours markdown.Colours) []part {
+	e, j := r.Exercise, r.Judged
+	checks := r.checks(colours)
+	if last := j.Last(); last.Bounds != nil && last.Verdict == verdict.Broken {
+		checks = fixed(r.heading(colours) + codeLines(verdictColumn(last.Verdict)+i18n.Text("another order of the steps")+"\n", colours))
+	}
+	advice := cmp.Or(r.wrongFile, j.Advice)
+	parts := []part{checks, beginning(essential, 3, paragraphs(advice))}
+	for _, p := range outcome(e, j, colours) {
+		if p.rank <= evidence {
+			parts = append(parts, withoutLabel(p, j.Last().Invariant))
+		}
+	}
+	if j.Compiler != "" {
+		return parts
+	}
+	parts = append(parts, printed(kindOf(e), j), optional(essential, paragraphs(stepProgress(e, j))))
+	if advice == "" {
+		parts = append(parts, l.explanation(e, j))
+	}
+	return parts
+}
+
+// withoutLabel removes the name of a promise from the start of the sentence that says how a run breaks it.
+func withoutLabel(p part, promise judge.Invariant) part {
+	label := regexp.MustCompile(`(?m)^  ` + regexp.QuoteMeta(string(promise)) + `(: |：)`)
+	return part{p.rank, func(lines int) string { return label.ReplaceAllString(p.text(lines), "  ") }}
+}
+
+func (r exerciseView) heading(colours markdown.Colours) string {
+	return markdown.Render(strings.TrimSpace(exerciseHeading(r.Exercise)), colours)
+}
+
 // checks lists them below the heading. A failure that has to fit the screen leaves out those that hold.
 func (r exerciseView) checks(colours markdown.Colours) part {
-	heading := markdown.Render(strings.TrimSpace(exerciseHeading(r.Exercise)), colours)
+	heading := r.heading(colours)
 	if r.withTask { // it has the heading
 		heading = ""
 	}

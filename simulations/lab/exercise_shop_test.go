@@ -40,7 +40,8 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	write(strings.Replace(onWindows, "lock := ", "println(order.Buyer); lock := ", 1))
 	text = lab.run(nil, "exercise", "10")
 	require.NotContains(t, text, "has printed", "no run has failed")
-	require.Contains(t, text, "Next:    make exercise11\n")
+	require.Contains(t, text, "Next:    make next\n")
+	require.Contains(t, text, "A lock must cover the whole sale")
 	require.Contains(t, lab.run(nil, "compare", "10"), handlerExercise.asGood)
 	require.Contains(t, lab.run(nil, "reset", "10"), "kept: simulations/shop/exercise10/handler.go.yours1\n")
 }

@@ -101,7 +101,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	write("unlock.lua", string(right["unlock.lua"]))
 	text = run(nil, "exercise", "3")
 	require.Regexp(t, `\d schedules; each keeps these promises:\n          owner-only\n`, text)
-	require.Contains(t, text, "  Compare: make compare3\n  Next:    make stage3 SHOW=change\n")
+	require.Contains(t, text, "  Compare: make compare3\n  Next:    make next\n")
 	require.Contains(t, text, noOrphanMeans())
 	require.NotContains(t, text, "Not tried", "leases end in this exercise")
 	require.NotContains(t, text, "clock")

@@ -49,7 +49,7 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 		if isTerminal(l.Out) {
 			fmt.Fprint(l.Out, "\x1b[2J\x1b[H") // clear it
 		}
-		view := l.viewOf(e, workshop.Request{}, judged, usualWayOn(e))
+		view := l.viewOf(e, workshop.Request{}, judged, l.wayOnFrom(e))
 		view.lines-- // for the next line
 		fmt.Fprint(l.Out, l.taskAbove(view, l.colours), l.resultText(view, l.colours))
 		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), i18n.Text("waiting for a change (Ctrl-C ends this)"))

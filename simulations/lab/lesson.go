@@ -88,6 +88,9 @@ func (l *Lab) printParts(folder, page, show, text string) error {
 	case "change":
 		return l.printSections(solution)
 	}
+	if _, err := io.WriteString(l.Out, markdown.Render(problem, l.colours)); err != nil {
+		return err
+	}
 	switch page {
 	case whyALock:
 		l.noteLesson(firstLesson)
@@ -95,9 +98,6 @@ func (l *Lab) printParts(folder, page, show, text string) error {
 		l.noteLesson(commands.Stage(folder))
 	default:
 		l.noteLesson(strings.TrimSuffix(page, ".md"))
-	}
-	if _, err := io.WriteString(l.Out, markdown.Render(problem, l.colours)); err != nil {
-		return err
 	}
 	switch {
 	case l.pager == nil:
@@ -134,11 +134,12 @@ func (l *Lab) explainServer() {
 	}
 }
 
-// printSections prints the sections of a text. In a terminal, one that does not fit begins a new screen.
+// printSections prints the sections of a text. In a terminal, one that does not fit begins a new screen, unless
+// this screen is still almost empty.
 func (l *Lab) printSections(text string) error {
 	for _, text := range section.Split(strings.TrimRight(text, "\n")+"\n", -1)[1:] {
 		text = markdown.Render("## "+text, l.colours)
-		if l.pager != nil && !l.pager.Fits(text) {
+		if l.pager != nil && l.pager.Lines > l.pager.Rows/4 && !l.pager.Fits(text) {
 			l.pause()
 		}
 		if _, err := io.WriteString(l.Out, text); err != nil {

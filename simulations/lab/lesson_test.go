@@ -3,6 +3,7 @@ package lab
 import (
 	"bufio"
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -52,9 +53,9 @@ func TestLessonsInABrowser(t *testing.T) {
 	for _, stage := range simulations.Stages() {
 		course = append(course, stage.Name+"/README")
 	}
-	course = append(course, "simulations/shop/README", "simulations/shop/payment", "simulations/shop/job")
+	course = append(course, "simulations/shop/README", "simulations/shop/payment", "simulations/shop/job", "simulations/docs/your-own-code")
 	for _, ending := range []string{".md", ".zh-CN.md"} {
-		for i, lesson := range course {
+		for i, lesson := range course[:len(course)-1] { // the last one has no answer to unfold
 			content, err := os.ReadFile(filepath.Join(root, lesson+ending))
 			require.NoError(t, err)
 			page := string(content)
@@ -127,6 +128,18 @@ func TestLessonsHaveOneIdea(t *testing.T) {
 	})
 }
 
+func TestLastLesson(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		problem, solution, err := lab.guidedLesson(ownLesson, false)
+		require.NoError(t, err)
+		require.NoError(t, errors.Join(lab.print(problem), lab.printSections(solution)))
+		text := lab.out.String()
+		requireReadable(t, text)
+		require.Regexp(t, `(?s)UPDATE .*func consume.*func refresh.*func withBoth.*func TestOppositeTransfers.*go test `, text)
+		require.NotRegexp(t, `</?details>|<!--|-->|job\.`, text, "that is for a browser")
+	})
+}
+
 func TestLessonsWithoutAnOptionalPart(t *testing.T) {
 	testlevel.Normal(t)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
@@ -157,7 +170,7 @@ func TestEnterDoesNotRevealTheSolution(t *testing.T) {
 			screen := lab.readLesson(stage, enters)
 			_, after, found := strings.Cut(screen, "SHOW=change")
 			require.True(t, found)
-			require.Regexp(t, `^.*\n\n`+regexp.QuoteMeta(i18n.Text(solutionPrompt))+`.*$`, after, "nothing follows the prompt")
+			require.Regexp(t, `^.*\n\n?`+regexp.QuoteMeta(i18n.Text(solutionPrompt))+`.*$`, after, "nothing follows the prompt")
 
 			toTheQuestion := enters[:strings.Count(screen, prompt)]
 			require.Contains(t, lab.readLesson(stage, toTheQuestion+"S\r\n"+enters), "SHOW=more", "s shows the rest")

@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -17,17 +16,29 @@ import (
 // checker judges the reader's code, as runExercise does.
 type checker func(workshop.Exercise, workshop.Request) (userlock.Judged, error)
 
+// visit is one call of make next. A method that shows a part of the course returns its ending: what the reader does then.
+type visit struct {
+	*Lab
+	check   checker
+	stops   []stop // that remain; the bookmark is at the first
+	unsaved error  // why the bookmark cannot be written
+}
+
 // next does the next thing in the course: it shows a lesson, or checks an exercise. STAGE goes to that lesson.
 func (l *Lab) next(args arguments) error { return l.goOn(args.stage, l.runExercise) }
 
-// goOn moves the bookmark only when a stop has been shown, so that the next call repeats one that was interrupted.
 func (l *Lab) goOn(stage string, check checker) error {
 	stops, remark, err := l.findPlace(stage)
 	if err != nil {
 		return err
 	}
-	if err := (bookmark{next: stops[0].name}).save(l.Root); err != nil {
-		return err
+	v := &visit{Lab: l, check: check, stops: stops}
+	v.saveBookmark()
+	if v.unsaved != nil {
+		remark = i18n.Sprintf("Your place in the course cannot be saved in `%s`: %s.", l.path(bookmarkFile), reasonOf(v.unsaved)) + " " + remark
+	}
+	if remark != "" {
+		remark = paragraphs(remark) + "\n"
 	}
 	fmt.Fprint(l.Out, remark)
 	var ending string
@@ -35,136 +46,65 @@ func (l *Lab) goOn(stage string, check checker) error {
 	case len(stops) == 1:
 		return l.print(courseSummary() + "\n")
 	case stops[0].exercise == nil:
-		ending, err = l.beginLesson(stops[0], stops[1])
+		ending, err = v.beginLesson()
 	default:
-		ending, err = l.checkStop(stops, check, resultLines-height(remark))
+		ending, err = v.checkExercise(resultLines - height(remark))
 	}
-	if err != nil || ending == "" {
+	if err != nil {
 		return err
 	}
-	if err := (bookmark{next: stops[1].name}).save(l.Root); err != nil {
-		return err
+	if l.hasQuit() {
+		ending = i18n.Sprintf("You have not seen all of this part. To see it again: `%s`", v.command())
 	}
-	fmt.Fprintln(l.Out)
 	return l.printEnding(ending)
 }
 
-// beginLesson prints a lesson up to its question, and returns what the reader does then.
-func (l *Lab) beginLesson(lesson, next stop) (ending string, err error) {
-	problem, solution, err := l.guidedLesson(lesson.lesson, false)
+func (v *visit) saveBookmark() { v.unsaved = bookmark{next: v.stops[0].name}.save(v.Root) }
+
+// advance moves the bookmark past a stop that has been printed, unless the reader has quit before its end.
+func (v *visit) advance() {
+	if !v.hasQuit() {
+		v.stops = v.stops[1:]
+		v.saveBookmark()
+	}
+}
+
+// command returns the command that goes on at the first stop. Without a bookmark, it has to name the lesson.
+func (v *visit) command() string {
+	if v.unsaved != nil {
+		return commands.Make("next", v.stops[0].lesson)
+	}
+	return commands.Make("next")
+}
+
+// beginLesson prints a lesson up to its question, or all of it if it has no exercise.
+func (v *visit) beginLesson() (ending string, err error) {
+	problem, solution, err := v.guidedLesson(v.stops[0].lesson, false)
 	if err != nil {
 		return "", err
 	}
-	if err := l.print(problem); err != nil {
+	if err := v.print(problem); err != nil {
 		return "", err
 	}
-	l.pause()
-	if next.exercise != nil {
-		return l.introduce(*next.exercise)
+	if v.stops[0].lesson != ownLesson { // it asks no question
+		v.pause()
 	}
-	return toNextLesson(), l.printSections(solution)
-}
-
-// introduce prints the task of an exercise, and returns the sentence that names its file.
-func (l *Lab) introduce(e workshop.Exercise) (ending string, err error) {
-	task, err := l.exerciseTask(e)
-	if err != nil {
+	if v.stops[1].exercise != nil {
+		return v.beginExercise()
+	}
+	if err := v.printSections(solution); err != nil {
 		return "", err
 	}
-	ending = l.toEdit(e)
-	if e.IsHandler() {
-		ending = i18n.Sprintf("Your turn: find what is wrong in `%s`. For a run that fails, and to test your change: `%s`",
-			l.editedFile(e), commands.Make("next"))
-	}
-	task = optionalBefore(e) + strings.TrimSpace(task) + "\n"
-	if l.pager != nil && !l.pager.Fits(markdown.Render(task+"\n"+ending, false)) {
-		l.pause()
-	}
-	return ending, l.print(task)
+	return v.endLesson(), nil
 }
 
-// optionalBefore explains the gap in the numbers if the exercises just before e are optional.
-func optionalBefore(e workshop.Exercise) string {
-	var numbers []string
-	for _, earlier := range workshop.All()[:e.Number-1] {
-		numbers = append(numbers, fmt.Sprint(earlier.Number))
-		if !earlier.Optional {
-			numbers = nil
-		}
+// endLesson moves on from the last stop of a lesson.
+func (v *visit) endLesson() (ending string) {
+	v.advance()
+	if len(v.stops) == 1 {
+		return courseSummary()
 	}
-	if numbers == nil {
-		return ""
-	}
-	return i18n.Sprintf("The course skips the optional exercises %s. `%s` lists them.",
-		strings.Join(numbers, i18n.TextIn("enumeration", ", ")), commands.Make("progress")) + "\n\n"
-}
-
-func (l *Lab) toEdit(e workshop.Exercise) string {
-	return i18n.Sprintf("Your turn: edit `%s`. Then: `%s`", l.editedFile(e), commands.Make("next"))
-}
-
-// toSkip names the command that goes on after an exploration that has reached its limits, as it will every time. Only
-// that of a lock ends so, and a lesson follows each lock.
-func toSkip(next stop) string {
-	return i18n.Sprintf("The check has reached its limits, and has found no bug. To go on anyway: `%s`", commands.Make("next", next.lesson))
-}
-
-func toNextLesson() string { return i18n.Sprintf("The next lesson: `%s`", commands.Make("next")) }
-
-// checkStop checks the exercise of the first of the remaining stops. If it is solved, checkStop prints what follows it,
-// and returns what the reader does then. Otherwise it returns "", and the exit status of make exercise. The result has at
-// most that many lines.
-func (l *Lab) checkStop(stops []stop, check checker, lines int) (ending string, err error) {
-	e, next := *stops[0].exercise, stops[1]
-	l.showBusy(i18n.Text("building and testing your lock"))
-	judged, err := check(e, workshop.Request{})
-	if err != nil {
-		return "", err
-	}
-	way := wayOn{closing: l.toEdit(e)}
-	if !fails(judged) {
-		way.closing = toSkip(next)
-	}
-	view := l.viewOf(e, workshop.Request{}, judged, way)
-	view.lines = lines
-	l.printResult(view)
-	if fails(judged) {
-		return "", exitStatus(1)
-	} else if !judged.Done() {
-		return "", nil
-	}
-	fmt.Fprintln(l.Out)
-	if next.exercise != nil {
-		return l.introduce(*next.exercise)
-	}
-	ending = toNextLesson()
-	if next.lesson != "" && !stops[2].exercise.IsHandler() {
-		carried, err := l.carry(stops[0], judged.Files, *stops[2].exercise)
-		if err != nil {
-			return "", err
-		}
-		ending = carried + "\n\n" + ending
-	}
-	_, solution, err := l.guidedLesson(stops[0].lesson, true)
-	if err != nil {
-		return "", err
-	}
-	if next.lesson == "" {
-		ending = courseSummary()
-	}
-	return ending, l.printSections(solution)
-}
-
-// carry copies the lock that solves the exercise of a stop to the next one, if it may, and says what it has done.
-func (l *Lab) carry(from stop, solved userlock.Files, to workshop.Exercise) (string, error) {
-	err := from.exercise.Carry(l.Root, solved, to)
-	if errors.Is(err, workshop.ErrChanged) {
-		return i18n.Sprintf("Your lock was not copied, because exercise %d is no longer its starter. To get the copy, run `%s`, "+
-			"which keeps the files there under other names, and repeat this lesson with `%s`.",
-			to.Number, commands.Make("reset", fmt.Sprint(to.Number)), commands.Make("next", from.lesson)), nil
-	}
-	return i18n.Sprintf("Your lock was copied to `%s`, where you go on building it. If you prefer the starter of exercise %d, `%s` restores it.",
-		l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))), err
+	return i18n.Sprintf("The next lesson: `%s`", v.command())
 }
 
 // guidedLesson returns the two parts of a lesson without the commands that make next replaces. With onlySolution,
@@ -178,6 +118,8 @@ func (l *Lab) guidedLesson(lesson string, onlySolution bool) (problem, solution 
 		page = lesson + ".md"
 	case firstLesson:
 		folder, page = "simulations/docs", whyALock
+	case ownLesson:
+		folder, page = "simulations/docs", "your-own-code.md"
 	default:
 		folder, err = l.stageFolder(lesson)
 		if err != nil {
@@ -194,7 +136,11 @@ func (l *Lab) guidedLesson(lesson string, onlySolution bool) (problem, solution 
 	}
 	l.explainServer()
 	text, _, _ = strings.Cut(text, more)
-	problem, solution, _ = strings.Cut(text, yourTurn)
+	problem, solution, hasQuestion := strings.Cut(text, yourTurn)
+	if !hasQuestion { // the first part is the introduction
+		problem = section.Split(text, 2)[0]
+		solution = text[len(problem):]
+	}
 	problem, _, _ = strings.Cut(problem, ownCommand)
 	solution, _, _ = strings.Cut(solution, ownCommand)
 	return commands.ForCaller(problem), commands.ForCaller(solution), nil
@@ -202,8 +148,11 @@ func (l *Lab) guidedLesson(lesson string, onlySolution bool) (problem, solution 
 
 // printEnding prints what to do now, also for a reader who has ended the output.
 func (l *Lab) printEnding(text string) error {
-	text = markdown.Render(text+"\n", l.colours)
-	if _, err := io.WriteString(l.Out, text); err != nil || l.pager == nil || !l.pager.Ended() {
+	if text == "" {
+		return nil
+	}
+	text = "\n" + markdown.Render(text+"\n", l.colours)
+	if _, err := io.WriteString(l.Out, text); err != nil || !l.hasQuit() {
 		return err
 	}
 	_, err := io.WriteString(l.pager.Out, text)

@@ -1,7 +1,9 @@
 package lab
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,11 +18,13 @@ const bookmarkFile = ".bookmark"
 type bookmark struct {
 	next string // the stop at which make next goes on; "": it has not been used
 	read string // the last lesson that the reader opened before that
+
+	damaged bool // the file exists, but names no place in the course
 }
 
-// readBookmark ignores lines that it does not understand. Without a readable file, the bookmark is empty.
+// readBookmark ignores lines that it does not understand. Without a file, the bookmark is empty.
 func readBookmark(root string) (b bookmark) {
-	text, _ := os.ReadFile(filepath.Join(root, bookmarkFile))
+	text, err := os.ReadFile(filepath.Join(root, bookmarkFile))
 	for line := range strings.Lines(strings.TrimPrefix(string(text), "\ufeff")) {
 		name, value, _ := strings.Cut(line, ":")
 		switch strings.TrimSpace(name) {
@@ -30,7 +34,17 @@ func readBookmark(root string) (b bookmark) {
 			b.read = strings.TrimSpace(value)
 		}
 	}
-	return b
+	if errors.Is(err, fs.ErrNotExist) || b.namesAPlace() {
+		return b
+	}
+	return bookmark{damaged: true}
+}
+
+func (b bookmark) namesAPlace() bool {
+	if b.next == "" {
+		return findStop(course(b), "lesson "+b.read) >= 0
+	}
+	return findStop(course(b), b.next) >= 0 || afterFormerEnd[b.next] != ""
 }
 
 // save replaces the file in one step.

@@ -22,10 +22,11 @@ const (
 	shopLesson    = "shop"
 	paymentLesson = "payment"
 	jobLesson     = "job"
+	ownLesson     = "own"
 )
 
-// formerEnd is in the bookmark of a reader who finished the course when the shop was its last lesson.
-const formerEnd = "end"
+// afterFormerEnd has the names of the end in earlier bookmarks, each with the first lesson that was added after it.
+var afterFormerEnd = map[string]string{"end": paymentLesson, "finished": ownLesson}
 
 // course returns the stops in their order. Each lesson comes before the first of its exercises. An optional exercise of
 // the shop is a stop only if the bookmark is there, which it can be since the time when all of them were required.
@@ -42,7 +43,7 @@ func course(mark bookmark) []stop {
 		}
 		stops = append(stops, stop{name: exerciseStop(e), lesson: lesson, exercise: &e})
 	}
-	return append(stops, stop{name: "finished"})
+	return append(stops, stop{name: "lesson " + ownLesson, lesson: ownLesson}, stop{name: "complete"})
 }
 
 // exerciseStop returns the name of the stop of an exercise.
@@ -54,41 +55,61 @@ func findStop(stops []stop, name string) int {
 }
 
 // findPlace returns the stops from the one at which the reader goes on: the lesson that STAGE names, or else the place
-// that resume finds, with its remark.
+// that resume finds. The remark, in Markdown, explains a place that the reader may not expect.
 func (l *Lab) findPlace(stage string) (remaining []stop, remark string, err error) {
-	if stage == "" {
-		mark := readBookmark(l.Root)
-		stops := course(mark)
-		at, remark, err := l.resume(stops, mark)
-		return stops[at:], remark, err
+	mark := readBookmark(l.Root)
+	if stage != "" {
+		remaining, remark, err = jump(stage, mark)
+	} else {
+		remaining, remark, err = l.resume(mark)
 	}
-	stops := course(bookmark{})
-	at := findStop(stops, "lesson "+stage)
-	if at < 0 {
-		return nil, "", i18n.Errorf("there is no lesson %.20q: STAGE is a number from 0 to 5, shop, payment or job", stage)
+	if mark.damaged {
+		remark = i18n.Sprintf("`%s` is damaged, so your last place is not known.", l.path(bookmarkFile)) + " " + remark
 	}
-	return stops[at:], "", nil
+	return remaining, remark, err
 }
 
-// resume returns the index of the stop of the bookmark. Without one, it follows the reader's work, or else the last
-// lesson read. The remark explains a place that the reader may not expect.
-func (l *Lab) resume(stops []stop, mark bookmark) (at int, remark string, err error) {
-	at = findStop(stops, mark.next)
-	switch {
-	case mark.next == formerEnd:
-		return findStop(stops, "lesson "+paymentLesson), paragraphs(i18n.Text("The course has new lessons since you finished it.")) + "\n", nil
-	case at >= 0 && stops[at].exercise != nil && stops[at].exercise.Optional:
-		return at, paragraphs(i18n.Sprintf("This exercise is now optional. To go on without it: `%s`", commands.Make("next", shopLesson))), nil
-	case at >= 0:
-		return at, "", nil
+// jump goes to a lesson. Its remark names the way back, because the bookmark is about to move.
+func jump(lesson string, from bookmark) (remaining []stop, remark string, err error) {
+	stops := course(bookmark{})
+	at := findStop(stops, "lesson "+lesson)
+	if at < 0 {
+		return nil, "", i18n.Errorf("there is no lesson %.20q: STAGE is a number from 0 to 5, shop, payment, job or own", lesson)
 	}
-	at, err = l.lastChanged(stops)
+	if lesson != firstLesson {
+		remark = i18n.Sprintf("The course goes on with this lesson. To begin at the start: `%s`", commands.Make("next", firstLesson))
+	}
+	if was := findStop(stops, from.next); was > 0 && stops[was].lesson != "" && stops[was].lesson != lesson {
+		remark += "\n\n" + i18n.Sprintf("To return to where you were: `%s`", commands.Make("next", stops[was].lesson))
+	}
+	return stops[at:], remark, nil
+}
+
+// resume goes to the stop of the bookmark. Without one, it follows the reader's work, or else the last lesson read.
+func (l *Lab) resume(mark bookmark) (remaining []stop, remark string, err error) {
+	stops := course(mark)
+	if lesson := afterFormerEnd[mark.next]; lesson != "" {
+		return stops[findStop(stops, "lesson "+lesson):], i18n.Text("The course has grown since you finished it."), nil
+	}
+	if at := findStop(stops, mark.next); at >= 0 {
+		if e := stops[at].exercise; e != nil && e.Optional {
+			remark = i18n.Sprintf("This exercise is now optional. To go on without it: `%s`", commands.Make("next", shopLesson))
+		}
+		return stops[at:], remark, nil
+	}
+	at, err := l.lastChanged(stops)
 	if err != nil {
-		return 0, "", err
-	} else if at >= 0 {
-		return at, paragraphs(i18n.Sprintf("The course goes on with exercise %d, which you have changed.", stops[at].exercise.Number)), nil
+		return nil, "", err
 	}
-	return findStop(stops, "lesson "+mark.read) + 1, "", nil
+	start := commands.Make("next", firstLesson)
+	switch {
+	case at >= 0:
+		return stops[at:], i18n.Sprintf("The course goes on with exercise %d, which you have changed. To begin at the start: `%s`",
+			stops[at].exercise.Number, start), nil
+	case mark.read != "" && mark.read != firstLesson:
+		remark = i18n.Sprintf("The course goes on after the lesson that you read last. To begin at the start: `%s`", start)
+	}
+	return stops[findStop(stops, "lesson "+mark.read)+1:], remark, nil
 }
 
 // lastChanged finds the first changed exercise, and returns the index of the last changed one that follows it without
@@ -112,10 +133,10 @@ func (l *Lab) lastChanged(stops []stop) (int, error) {
 	return last, nil
 }
 
-// noteLesson lets a first make next go on after a lesson that the reader has opened with its own command.
+// noteLesson lets a first make next go on after a lesson that the reader has read with its own command.
 func (l *Lab) noteLesson(lesson string) {
 	mark := readBookmark(l.Root)
-	if l.notesLessons && mark.next != formerEnd && findStop(course(mark), mark.next) < 0 && !sourcecode.InModuleCache(l.Root) {
+	if l.notesLessons && mark.next == "" && !mark.damaged && !l.hasQuit() && !sourcecode.InModuleCache(l.Root) {
 		mark.read = lesson
 		_ = mark.save(l.Root) // a lesson also works in a folder that is read-only
 	}
@@ -127,4 +148,19 @@ func (l *Lab) checkCommand(e workshop.Exercise) string {
 		return commands.Make("next")
 	}
 	return exerciseCommand(e)
+}
+
+// wayOnFrom is usualWayOn, but leads to make next if that would check e, and so show what follows it.
+func (l *Lab) wayOnFrom(e workshop.Exercise) wayOn {
+	stops, _, err := l.findPlace("")
+	if err != nil || len(stops) == 1 {
+		return usualWayOn(e)
+	}
+	if stops[0].exercise == nil { // a lesson leads to its exercise
+		stops = stops[1:]
+	}
+	if stops[0].name == exerciseStop(e) {
+		return wayOn{next: commands.Make("next")}
+	}
+	return usualWayOn(e)
 }

@@ -69,21 +69,29 @@ func (l *learner) solve(number int) {
 	}
 }
 
-// next requires that a call ends with the error want, makes one check at most, and names no other command to go on.
+// next requires that a call ends with the error want, checks no exercise twice, and names no other command to go on.
 func (l *learner) next(want error) string {
 	l.out.Reset()
 	l.checked = nil
 	require.ErrorIs(l.T, l.goOn("", l.check), want, l.out.String())
 	text := l.out.String()
 	requireReadable(l.T, text)
-	require.LessOrEqual(l.T, len(l.checked), 1)
+	require.IsIncreasing(l.T, l.checked)
 	require.NotRegexp(l.T, `SHOW=change|make (stage\d|shop|payment|job|exercise\d+)($|\n|[.。]|  )`, text)
 	require.Regexp(l.T, `make\s+next( STAGE=0)?\s*$`, text)
 	if want != nil {
 		requireFits(l.T, text, resultLines)
-		require.Equal(l.T, 1, strings.Count(text, "make next"), text)
+		require.Equal(l.T, 1, strings.Count(text, "make next")-strings.Count(text, "STAGE=0"), text)
 	}
 	return text
+}
+
+// jump returns what make next STAGE=lesson prints.
+func (l *learner) jump(lesson string) string {
+	l.out.Reset()
+	l.checked = nil
+	require.NoError(l.T, l.goOn(lesson, l.check))
+	return l.out.String()
 }
 
 func (l *learner) changed(number int) bool {
@@ -112,7 +120,6 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 			path = append(path, e.Number)
 			if stops[i-1].exercise == nil {
 				last = l.next(nil)
-				require.Empty(t, l.checked)
 			}
 			require.Contains(t, last, e.Folder+"/"+e.File())
 			require.Equal(t, e.Number == 10 || e.Number == 14, strings.Contains(last, "progress"), "a gap in the numbers is explained")
@@ -122,8 +129,12 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 			last = l.next(nil)
 			require.Equal(t, []int{e.Number}, l.checked)
 			require.Equal(t, stops[i+1].exercise == nil, solution.MatchString(last), last)
+			require.Equal(t, stops[i+1].exercise != nil, taught(e) != "", "each exercise ends with what it taught")
+			require.Contains(t, last, paragraphs(taught(e)))
 		}
 		require.Equal(t, []int{1, 2, 3, 4, 5, 10, 11, 14, 15, 16}, path)
+		last = l.next(nil)
+		require.Contains(t, last, "locktest.Explore")
 		again := l.next(nil)
 		require.Contains(t, again, summary)
 		require.True(t, strings.HasSuffix(last, again))
@@ -143,7 +154,7 @@ func TestNextFindsThePlace(t *testing.T) {
 		return l.checked
 	}
 	l.run(nil, "lesson", "1")
-	l.next(exitStatus(1))
+	require.Contains(t, l.next(exitStatus(1)), "make next STAGE=0")
 	require.Equal(t, []int{1}, l.checked, "the reader has read its lesson")
 	l.run(nil, "lesson", "2")
 	l.next(exitStatus(1))
@@ -172,10 +183,15 @@ func TestNextWithAnEarlierBookmark(t *testing.T) {
 		require.Equal(t, []int{optional}, l.checked)
 		require.Equal(t, fmt.Sprint("exercise ", next), readBookmark(l.Root).next)
 	}
-	require.NoError(t, bookmark{next: formerEnd}.save(l.Root))
+	require.NoError(t, bookmark{next: "end"}.save(l.Root))
 	stops, _, err := l.findPlace("")
 	require.NoError(t, err)
 	require.Equal(t, "lesson payment", stops[0].name)
+	require.Equal(t, "lesson own", stops[len(stops)-2].name)
+
+	require.NoError(t, bookmark{next: "finished"}.save(l.Root)) // the job was the last lesson
+	require.Contains(t, l.next(nil), "locktest.Explore")
+	require.NotContains(t, l.next(nil), "locktest.Explore")
 }
 
 func TestNextAfterAReset(t *testing.T) {
@@ -199,13 +215,11 @@ func TestNextSaysHowToReplaceAnEarlierCopy(t *testing.T) {
 	copied := filepath.Join(l.Root, workshop.All()[1].Folder, "added.go")
 	require.NoError(t, os.WriteFile(filepath.Join(l.Root, added), []byte("package exercise\n"), 0o644))
 	l.solve(2)
-	l.run(nil, "next", "1")
-	require.Regexp(t, `(?s)make reset2.*make next STAGE=1`, l.next(nil))
+	require.Regexp(t, `(?s)make reset2.*make next STAGE=1`, l.jump("1"))
 	require.NoFileExists(t, copied)
 
 	l.run(nil, "reset", "2")
-	l.run(nil, "next", "1")
-	l.next(nil)
+	l.jump("1")
 	require.FileExists(t, copied)
 }
 
@@ -240,8 +254,9 @@ func TestNextInATerminal(t *testing.T) {
 		l.pager = &terminal.Pager{Out: l.out, In: bufio.NewReader(strings.NewReader(typed)), Columns: 80, Rows: 24, Prompt: prompt}
 		l.Out = l.pager
 		require.NoError(t, l.goOn("3", l.check))
-		require.NotContains(t, l.out.String(), "redis.call", "that is the solution")
-		require.Regexp(t, `stage3_lua/exercise/lock.go.*make next\s*$`, l.out.String())
+		require.NotContains(t, l.out.String(), "unlockScript", "that is the solution")
+		require.Regexp(t, `make next\s*$`, l.out.String())
+		require.Equal(t, !l.hasQuit(), strings.Contains(l.out.String(), "stage3_lua/exercise/lock.go"))
 	}
 }
 

@@ -43,6 +43,9 @@ func (l *Lab) pause() {
 	}
 }
 
+// hasQuit reports whether the reader has ended the output at a prompt.
+func (l *Lab) hasQuit() bool { return l.pager != nil && l.pager.Ended() }
+
 // progressCleaner removes the progress line before it passes a text on.
 type progressCleaner struct {
 	io.Writer

@@ -25,6 +25,7 @@ type Exercise struct {
 	Title, Heading string // see workshop.Exercise
 	Optional       bool   // make next leaves it out
 	Lesson         string // the name of its command and of its page in simulations/shop; "": the lesson of the shop
+	Taught         string // follows a pass, if the next task comes before the rest of the lesson; i18n.Lookup translates it
 
 	FailsIn     string      // the first situation in which the starter fails
 	OnePerBuyer bool        // a buyer can click twice

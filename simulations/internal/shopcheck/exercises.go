@@ -18,9 +18,13 @@ func Exercises() []Exercise {
 		}, {
 			Number: 10, Title: i18n.Mark("the last ticket is sold twice"),
 			FailsIn: "last-ticket", Extra: []Situation{late("Bob")},
+			Taught: i18n.Mark("A lock must cover the whole sale, from the read to the commit. Other processes see a write only after " +
+				"the commit, so if you unlock before it, the next holder reads the old stock. Put the transaction inside the lock."),
 		}, {
 			Number: 11, Title: i18n.Mark("a double click buys two tickets"),
 			FailsIn: "double-click", OnePerBuyer: true, Extra: []Situation{late("Ann"), retryAfterCrash()},
+			Taught: i18n.Mark("A lock excludes only the requests that use the same name, and two clicks are two orders. " +
+				"So name a lock after the data that the requests share, which is the stock here, and not after the request."),
 		}, {
 			Number: 12, Title: i18n.Mark("too many tickets in a rush"), Optional: true,
 			FailsIn: "last-ticket", Extra: []Situation{outage(), deadHolder()},

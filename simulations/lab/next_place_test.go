@@ -1,0 +1,136 @@
+package lab
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/workshop"
+)
+
+func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
+	testlevel.Normal(t)
+	l := newLearner(t, newLab(t))
+	l.solve(1)
+	for _, place := range []string{"lesson 0", "exercise 1", "lesson 3", "lesson own"} {
+		require.NoError(t, bookmark{next: place}.save(l.Root))
+		for enters := 0; readBookmark(l.Root).next == place; enters++ {
+			require.Less(t, enters, 20)
+			l.useTerminal(strings.Repeat("\n", enters) + "q\n")
+			require.NoError(t, l.goOn("", l.check))
+			shown := !strings.Contains(l.out.String(), "You have not seen all")
+			require.Equal(t, shown, readBookmark(l.Root).next != place, l.out.String())
+			require.False(t, shown && enters == 0, "%s has a prompt", place)
+		}
+	}
+}
+
+func TestJumpGoesPastSolvedExercises(t *testing.T) {
+	testlevel.Normal(t)
+	l := newLearner(t, newLab(t))
+	l.solve(3)
+	require.NoError(t, bookmark{next: "exercise 5"}.save(l.Root))
+	text := l.jump("3")
+	require.Regexp(t, `(?s)STAGE=0.*STAGE=5.*BROKEN.*Exercise 3 is solved.*\nSummary\n`, text)
+	require.Regexp(t, `replaced: stage4_blocking.exercise.lock.go\n`, text)
+	require.NotContains(t, text, "Your turn")
+	require.Equal(t, "lesson 4", readBookmark(l.Root).next)
+
+	l.solve(10)
+	l.solve(11)
+	require.NoError(t, bookmark{next: "exercise 10"}.save(l.Root))
+	require.Regexp(t, `(?s)the whole sale.*the same name.*Exercise 14:`, l.next(nil))
+	require.Equal(t, "exercise 14", readBookmark(l.Root).next)
+}
+
+func TestCarryNamesTheFilesThatItChanges(t *testing.T) {
+	testlevel.Normal(t)
+	l := newLearner(t, newLab(t))
+	from, to := workshop.All()[2], workshop.All()[3]
+	withoutScript, err := from.Starter(l.Root)
+	require.NoError(t, err)
+	text, err := l.carry(stop{exercise: &from}, withoutScript, to)
+	require.NoError(t, err)
+	require.Regexp(t, `replaced: .*lock.go.\n- removed: .*unlock.lua.\n$`, text)
+}
+
+func TestPassLeadsToMakeNextIfThatGoesOnThere(t *testing.T) {
+	l := &Lab{Root: t.TempDir()}
+	second := workshop.All()[1]
+	for place, want := range map[string]string{"lesson 2": "make next", "exercise 2": "make next", "exercise 1": second.Next, "complete": second.Next} {
+		require.NoError(t, bookmark{next: place}.save(l.Root))
+		require.Equal(t, want, l.wayOnFrom(second).next, place)
+	}
+}
+
+func TestNextWithAnUnusableBookmark(t *testing.T) {
+	testlevel.Normal(t)
+	l := newLearner(t, newLab(t))
+	file := filepath.Join(l.Root, bookmarkFile)
+	for _, text := range []string{"\xff\xfen\x00e\x00x\x00t\x00:\x00", "next: exercise 99\n"} {
+		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
+		l.noteLesson("1")
+		require.Contains(t, l.next(nil), ".bookmark is damaged")
+	}
+	require.NoError(t, os.Remove(file))
+	require.NoError(t, os.Mkdir(file, 0o755)) // unlike a read-only folder, this also stops root
+	text := l.jump("")
+	require.Regexp(t, `(?s)cannot be saved.*sync.Mutex.*make next STAGE=1\n$`, text)
+	require.NotContains(t, text, "unfinished")
+}
+
+func TestNextNoticesAnEditInTheWrongFile(t *testing.T) {
+	testlevel.Normal(t)
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip(err)
+	}
+	l := newLearner(t, newLab(t))
+	for _, args := range []string{"init", "add stage1_setnx", "-c user.name=a -c user.email=a@example.invalid -c commit.gpgsign=false commit -m start"} {
+		git := exec.Command("git", strings.Fields(args)...)
+		git.Dir = l.Root
+		require.NoError(t, git.Run(), args)
+	}
+	require.NoError(t, bookmark{next: "exercise 1"}.save(l.Root))
+	saved := time.Now()
+	edit := func(file string) string {
+		path := filepath.Join(l.Root, "stage1_setnx", file)
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(path, append(text, "// edited\n"...), 0o644))
+		saved = saved.Add(time.Minute)
+		require.NoError(t, os.Chtimes(path, saved, saved))
+		return l.next(exitStatus(1))
+	}
+	for _, wrong := range []string{"lock.go", "exercise/lock.go.starter"} {
+		require.Contains(t, edit(wrong), "You have edited "+l.path("stage1_setnx/"+wrong))
+		require.NotContains(t, edit("exercise/lock.go"), "You have edited")
+	}
+}
+
+func TestFailureInTheCourseHasNoLaterTerms(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		run := verdict.Report{Verdict: verdict.Broken, Trace: trace.Trace{{Kind: trace.Failed, Actor: "A", Call: "TryLock", Error: "no"}}}
+		run.Violation = judge.Violation{Invariant: judge.Exclusion, Text: "SENTENCE"}
+		judged := userlock.Judged{Findings: []userlock.Finding{
+			{Step: "every interleaving", Bounds: &explorer.Bounds{}, Verdict: verdict.Broken, Invariant: judge.Exclusion, Run: &run},
+		}}
+		for _, e := range []workshop.Exercise{workshop.All()[0], workshop.All()[9]} {
+			view := lab.viewOf(e, workshop.Request{}, judged, wayOn{closing: "make next"})
+			view.brief = true
+			text := lab.resultText(view, false)
+			require.Contains(t, text, "SENTENCE")
+			require.NotRegexp(t, `exclusion|interleaving|Not tried|没有尝试`, text)
+		}
+	})
+}
