@@ -34,6 +34,10 @@ func TestWrapKeepsEveryWord(t *testing.T) {
 	}
 }
 
+func TestEmphasisLosesItsMarks(t *testing.T) {
+	require.Equal(t, "- Bold. Then italic, and a *Lock.\n", Render("- **Bold.** Then *italic*, and a `*Lock`.\n", false))
+}
+
 func TestVerdictsAreColoured(t *testing.T) {
 	for line, want := range map[string]string{
 		"  holds   owner-only":             "  [holds]   owner-only",

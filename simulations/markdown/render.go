@@ -17,7 +17,7 @@ const Width = 80
 
 var (
 	link         = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
-	emphasis     = regexp.MustCompile(`\*([^*\s][^*]*)\*`)
+	emphasis     = regexp.MustCompile(`\*{1,2}([^*\s][^*]*)\*{1,2}`)
 	inlineCode   = regexp.MustCompile("`[^`]+`")
 	languageLink = regexp.MustCompile(`^\[(English|中文)\]\(.*\)$`) // to the same page in another language
 	comment      = regexp.MustCompile(`^<!--.*-->$`)
