@@ -146,16 +146,20 @@ func (l *Lab) guidedLesson(lesson string, onlySolution bool) (problem, solution 
 	return commands.ForCaller(problem), commands.ForCaller(solution), nil
 }
 
-// printEnding prints what to do now, also for a reader who has ended the output.
+// printEnding prints what to do now, in one piece, and also for a reader who has ended the output.
 func (l *Lab) printEnding(text string) error {
 	if text == "" {
 		return nil
 	}
 	text = "\n" + markdown.Render(text+"\n", l.colours)
-	if _, err := io.WriteString(l.Out, text); err != nil || !l.hasQuit() {
-		return err
+	out := l.Out
+	if l.pager != nil {
+		if !l.pager.Fits("." + text) { // Fits does not count an empty first line
+			l.pause()
+		}
+		out = progressCleaner{l.pager.Out, l}
 	}
-	_, err := io.WriteString(l.pager.Out, text)
+	_, err := io.WriteString(out, text)
 	return err
 }
 

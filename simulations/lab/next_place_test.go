@@ -31,6 +31,7 @@ func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
 			require.NoError(t, l.goOn("", l.check))
 			shown := !strings.Contains(l.out.String(), "You have not seen all")
 			require.Equal(t, shown, readBookmark(l.Root).next != place, l.out.String())
+			require.LessOrEqual(t, strings.Count(l.out.String(), "Your lock was copied"), 1)
 			require.False(t, shown && enters == 0, "%s has a prompt", place)
 		}
 	}
