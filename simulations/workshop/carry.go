@@ -57,7 +57,7 @@ func (e Exercise) carrySteps(root string, solved userlock.Files, to Exercise) (s
 		}
 	}
 	for name := range current {
-		if !sameFile(current, starter, name) && !sameFile(current, wanted, name) {
+		if !sameFile(current, starter, name) && !sameFile(current, wanted, name) && !to.isReleasedStarter(current[name]) {
 			return nil, ErrChanged
 		}
 	}

@@ -14,6 +14,10 @@ import (
 
 // releasedStarters has, for some exercises, the beginning of the SHA-256 of their earlier starters.
 var releasedStarters = map[int][]string{
+	1:  {"16e21bc24e30b869"},
+	2:  {"2f9043c1c8dd9a92"},
+	3:  {"2e4e1a468c1bf6d2"},
+	4:  {"824a2696cf9a91ee"},
 	5:  {"cdcc3e686e4d7da2"},
 	9:  {"e7d39f8297e8ec4b"},
 	10: {"91f6a21297e73e69"},

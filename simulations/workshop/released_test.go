@@ -159,3 +159,12 @@ func TestEarlierStarterIsNoWorkOfTheReader(t *testing.T) {
 		require.Equal(t, isWork, len(kept) == 1)
 	}
 }
+
+func TestCarryReplacesAnEarlierStarter(t *testing.T) {
+	root, from, to, solved := beforeCarry(t, ownLock)
+	earlier, err := os.ReadFile("testdata/released_starters/exercise4.go.txt")
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(to.path(root, to.File()), earlier, 0o644))
+	require.NoError(t, from.Carry(root, solved, to))
+	require.Contains(t, string(filesOf(t, to, root)[to.File()]), "var mine")
+}

@@ -81,3 +81,12 @@ func TestEveryExerciseHasTheSameGoTest(t *testing.T) {
 		require.Equal(t, string(first), string(text), e.Folder)
 	}
 }
+
+// make next carries every comment into the later exercises, except for the task and the TODO lines. So only those may
+// describe a flaw that an exercise corrects.
+func TestCarriedCommentsDescribeNoFlaw(t *testing.T) {
+	for _, e := range Exercises()[:4] {
+		text := starter(t, e.Number)
+		require.NotRegexp(t, `//.*(owner|deletes the key\.|a moment ago|DEL|error of ctx or)`, string(withoutTask(text, text)), e.Number)
+	}
+}

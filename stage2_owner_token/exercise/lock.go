@@ -20,14 +20,14 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
-// another call on it is running returns ErrBusy and sends nothing.
+// Lock is the lock at lock:{name}. One *Lock is one holder: while TryLock or Unlock runs,
+// another call of either returns ErrBusy and sends nothing.
 // A holder must NOT assume that it is alone: when its lease ends, others can acquire the
-// lock. Its Unlock then deletes their lock, because it does not check the owner.
+// lock while it is still working.
 type Lock struct {
 	client redis.UniversalClient
 	name   string
-	busy   sync.Mutex // locked while a call runs
+	busy   sync.Mutex // locked while TryLock or Unlock runs
 	held   bool
 }
 
@@ -39,7 +39,7 @@ func (l *Lock) acquire(
 	return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()
 }
 
-// release deletes the key.
+// release frees the lock in Redis, and returns the number of keys that it has deleted.
 func (l *Lock) release(ctx context.Context) (int64, error) {
 	// TODO: delete the key only if it has our token. (acquire must store it there.)
 	return l.client.Del(ctx, key(l.name)).Result()
@@ -75,8 +75,8 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return taken, nil
 }
 
-// Unlock deletes the key without checking its owner, or returns ErrNotHeld if there is none.
-// After an error of ctx or Redis the lock still counts as held: call Unlock again.
+// Unlock releases the lock, or returns ErrNotHeld if it finds nothing to release.
+// After an error of Redis the lock still counts as held: call Unlock again.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy

@@ -23,14 +23,14 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
-// another call on it is running returns ErrBusy and sends nothing.
+// Lock is the lock at lock:{name}. One *Lock is one holder: while TryLock or Unlock runs,
+// another call of either returns ErrBusy and sends nothing.
 // A holder must NOT assume that it is alone: when its lease ends, others can acquire the
-// lock. Unlock checks the owner, but the owner can change before the DEL arrives.
+// lock while it is still working.
 type Lock struct {
 	client redis.UniversalClient
 	name   string
-	busy   sync.Mutex // locked while a call runs
+	busy   sync.Mutex // locked while TryLock or Unlock runs
 	token  string     // of this acquisition; empty when not held
 }
 
@@ -46,7 +46,7 @@ func (l *Lock) acquire(
 	return owner == token, err // the key has our token if the client sent SET twice
 }
 
-// release deletes the key if it had our token a moment ago.
+// release frees the lock in Redis, and returns the number of keys that it has deleted.
 func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	// TODO: one script instead of GET, compare, DEL.
 	owner, err := l.client.Get(ctx, key(l.name)).Result()
@@ -90,7 +90,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 }
 
 // Unlock deletes the key if it has our token, and returns ErrNotHeld otherwise.
-// After an error of ctx or Redis the lock still counts as held: call Unlock again.
+// After an error of Redis the lock still counts as held: call Unlock again.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy

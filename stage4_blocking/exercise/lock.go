@@ -32,14 +32,14 @@ import (
 var unlockSource string
 var unlockScript = redis.NewScript(unlockSource)
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while TryLock
-// or Unlock is running on it returns ErrBusy and sends nothing.
+// Lock is the lock at lock:{name}. One *Lock is one holder: while TryLock or Unlock runs,
+// another call of either returns ErrBusy and sends nothing.
 // A holder must NOT assume that it is alone: when its lease ends, others can acquire the
-// lock. Unlock never deletes their lock, but they may have worked at the same time.
+// lock while it is still working.
 type Lock struct {
 	client redis.UniversalClient
 	name   string
-	busy   sync.Mutex // locked while a call runs
+	busy   sync.Mutex // locked while TryLock or Unlock runs
 	token  string     // of this acquisition; empty when not held
 }
 
@@ -114,7 +114,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 }
 
 // Unlock deletes the key if it has our token, and returns ErrNotHeld otherwise.
-// After an error of ctx or Redis the lock still counts as held: call Unlock again.
+// After an error of Redis the lock still counts as held: call Unlock again.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy
