@@ -2,6 +2,7 @@ package lab
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -17,6 +18,7 @@ import (
 )
 
 // hint prints one hint: args are the number of the exercise, and of the hint; "" is the first.
+// Of an exercise with steps, it judges the reader's code first, and prints only the part for the open step.
 func (l *Lab) hint(args arguments) error {
 	e, err := workshop.Find(args.number)
 	if err != nil {
@@ -30,11 +32,31 @@ func (l *Lab) hint(args arguments) error {
 	if err != nil {
 		return err
 	}
-	text := "## " + markdown.FoldCode(hints[n-1]) + "\n"
+	hint := hints[n-1]
+	if e.Steps != nil {
+		judged, err := l.runExercise(e, workshop.Request{})
+		if errors.Is(err, interrupted) { // after another error, the whole hint is still of use
+			return err
+		}
+		hint = forOpenStep(hint, e, judged)
+	}
+	text := "## " + markdown.FoldCode(hint) + "\n"
 	if n < len(hints) {
 		text += "\n" + i18n.Sprintf("Next: %s", commands.Make("hint", fmt.Sprint(e.Number), fmt.Sprint(n+1))) + "\n"
 	}
 	return l.print(text)
+}
+
+// forOpenStep returns the title of a hint and its section for the open step. It returns the whole hint if the result
+// does not show which step that is.
+func forOpenStep(hint string, e workshop.Exercise, j userlock.Judged) string {
+	const heading = "\n### "
+	sections, open := strings.Split(hint, heading), stepsDone(e, j)+1
+	wasJudged := len(j.Findings) > 0 || j.Cause == cause.MissingMethod
+	if !wasJudged || failsOutsideSteps(e, j) || open >= len(sections) {
+		return hint
+	}
+	return sections[0] + heading + sections[open]
 }
 
 // progress judges every exercise, and prints a line for each.

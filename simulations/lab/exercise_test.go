@@ -19,6 +19,7 @@ import (
 
 	"redislocklab/simulations/excerpt"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
 )
 
@@ -85,6 +86,9 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	for _, e := range workshop.All() { // hints are printed completely
 		hints, err := e.Hints(lab.Root)
 		require.NoError(t, err)
+		if e.Steps != nil { // each call judges the starter, so one stands for all
+			hints = []string{forOpenStep(hints[0], e, userlock.Judged{Findings: []userlock.Finding{{Race: e.Race}}})}
+		}
 		for i, hint := range hints {
 			printed := run(nil, "hint", fmt.Sprint(e.Number), fmt.Sprint(i+1))
 			printed, _, _ = strings.Cut(printed, "\nNext: make hint")
@@ -180,7 +184,7 @@ func TestExerciseProgress(t *testing.T) {
 }
 
 // plain removes the marks that a terminal does not show.
-var plain = strings.NewReplacer("```go", "", "```lua", "", "```", "", "`", "")
+var plain = strings.NewReplacer("```go", "", "```lua", "", "```", "", "`", "", "### ", "")
 
 func TestWatchJudgesEveryChange(t *testing.T) {
 	lab := copyLab(t)

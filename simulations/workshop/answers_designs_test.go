@@ -128,7 +128,7 @@ var otherDesigns = []answer{
 	}
 `}}},
 	{exercise: 4, name: "a message before the release", breaks: "the rules of step 1", edits: []edit{
-		{lockHead + waitLoop + "}\n", "hint 0"}, {lockHead, lockHead + fields},
+		{lockHead + waitLoop + "}\n", "hint 2"}, {lockHead, lockHead + fields},
 		{"\tdeleted, err := l.release", "\tl.client.Publish(ctx, key(l.name)+\":free\", \"\")\n\tdeleted, err := l.release"}}},
 	{exercise: 4, name: "fifty attempts", breaks: "the rules of step 1", edits: []edit{{waitLoop, `	for range 50 {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
@@ -143,7 +143,7 @@ var otherDesigns = []answer{
 		strings.Replace(waitInGoroutine, "TryLock(ctx", "TryLock(context.WithoutCancel(ctx)", 1)}}},
 
 	{exercise: 5, name: "a context that ends 10% early", edits: append(slices.Clone(watchdog), edit{"ttl / 100 * 99", "ttl / 10 * 9"})},
-	{exercise: 5, name: "GET, and then PEXPIRE", breaks: "the rules of step 3", rule: "the lease of that process does not change", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "GET, and then PEXPIRE", breaks: "the rules of step 1", rule: "One script must compare and renew", edits: append(slices.Clone(watchdog),
 		edit{"extend.Run(ctx, l.client, []string{key(l.name)},\n\t\t\t\ttoken, ttl.Milliseconds()).Int64()", "extendIfOurs(ctx, l.client, key(l.name), token, ttl)"},
 		edit{"var extend = ", "var _ = "},
 		edit{"// Unlock deletes the key", `func extendIfOurs(ctx context.Context, client redis.UniversalClient, key, token string, ttl time.Duration) (int64, error) {

@@ -107,7 +107,7 @@ var answers = []answer{
 	}},
 
 	{exercise: 4, name: "the third hint of 4", edits: []edit{
-		{lockHead + waitLoop + "}\n", "hint 0"}, {lockHead, lockHead + fields}, {"\treturn nil\n}\n", fields + "hint 2}\n"},
+		{lockHead + waitLoop + "}\n", "hint 2"}, {lockHead, lockHead + fields}, {"\treturn nil\n}\n", fields + "hint 3}\n"},
 	}},
 	{exercise: 4, name: "a subscription that is never closed", crash: "The lock leaves a subscription open, created at lock.go:", edits: []edit{
 		{"error {\n\tfor {\n", "error {\n\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\tevents := wake.ChannelWithSubscriptions()\n\tfor {\n"},
@@ -156,7 +156,7 @@ var answers = []answer{
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
 	{exercise: 5, name: "a renewal that counts from its reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
-	{exercise: 5, name: "a watchdog that is never stopped", crash: "The lock leaves a goroutine behind, started at lock.go:", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "a watchdog that is never stopped", breaks: "the rules of step 2", edits: append(slices.Clone(watchdog),
 		edit{"\tw.cancel(ErrNotHeld)\n\t<-w.ended\n", ""}, edit{"case extended == 0:", "case extended < 0:"})},
 
 	{exercise: 6, name: "the third hint of 6", edits: []edit{

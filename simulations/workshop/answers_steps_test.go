@@ -33,9 +33,9 @@ var (
 	wakesAtStop   = edit{"time.Sleep(ttl / 3)", "select {\ncase <-time.After(ttl / 3):\ncase <-w.ctx.Done():\nreturn\n}"}
 
 	thirdHintOf5 = []edit{
-		{"var unlock = ", "hint 0\nvar unlock = "},
+		{"var unlock = ", "hint 0\nhint 4\nvar unlock = "},
 		{renewTodo, "keepAlive(w.ctx, w.cancel, l.client, l.name, token, ttl, sent)\n"},
-		{stopTodo + "\treturn nil\n", "held, end, done := w.ctx, w.cancel, w.done\nhint 2return lost\n"},
+		{stopTodo + "\treturn nil\n", "held, end, done := w.ctx, w.cancel, w.done\nhint 3hint 5return lost\n"},
 	}
 )
 
@@ -43,6 +43,12 @@ var (
 var stepByStep = []answer{
 	{exercise: 5, name: "step 1", breaks: "the rules of step 2", edits: firstStep},
 	{exercise: 5, name: "step 1 with a select", breaks: "the rules of step 2", edits: append(slices.Clone(firstStep), wakesAtStop)},
+	{exercise: 5, name: "step 1 with a loop that never ends", breaks: "the rules of step 2", edits: append(slices.Clone(firstStep),
+		edit{"err != nil || n == 0", "err == nil && n < 0"})},
+	{exercise: 5, name: "a renewal without the token check", breaks: "the rules of step 1", rule: "only if it still has our token",
+		edits: append(slices.Clone(firstStep), edit{"if redis.call('GET', KEYS[1]) == ARGV[1] then\nreturn", "if true then return"})},
+	{exercise: 5, name: "a leak that only the contract finds", breaks: "the rules of step 2", crash: "The lock leaves a goroutine behind",
+		edits: append(slices.Clone(thirdHintOf5), edit{"return false, ErrHeld", "go func() { select {} }()\nreturn false, ErrHeld"})},
 	waitingUnlock("a sleep"),
 	waitingUnlock("a short sleep", edit{"Sleep(ttl / 3)", "Sleep(ttl / 20)"}),
 	waitingUnlock("a sleep after a look at the context", edit{"for {\n\t\ttime.Sleep", "for w.ctx.Err() == nil {\n\t\ttime.Sleep"}),

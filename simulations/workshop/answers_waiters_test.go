@@ -108,20 +108,20 @@ var (
 func New(`}}
 	ignoresEndedContext = []edit{{checksCtx, "ctx = context.WithoutCancel(ctx)\n"}}
 
-	// ownWatchdog does what the hints of exercise 5 say.
-	ownWatchdog = []edit{
+	// These do what the hints of exercise 5 say. The lock of the first step never ends its goroutine.
+	ownFirstStep = slices.Concat(ownPolling, ignoresEndedContext, startsWatchdog, []edit{{"func New(", "hint 1\nfunc New("}})
+	ownWatchdog  = append(slices.Clone(startsWatchdog),
 		importing("errors"),
-		{"type Lock struct {\n", "var ErrLost = errors.New(\"lock: lost\")\n\nhint 0\ntype Lock struct {\nheld context.Context\nend context.CancelCauseFunc\ndone chan struct{}\n"},
+		edit{"func New(", "var ErrLost = errors.New(\"lock: lost\")\n\nhint 4\nfunc New("},
+		edit{"\tgone, err :=", "held, end, done := l.held, l.end, l.done\nhint 3hint 5gone, err :="},
+		edit{"err // still held", "errors.Join(err, lost)"},
+		edit{"ErrNotHeld // gone\n\t}\n\treturn nil\n", "errors.Join(ErrNotHeld, lost)\n}\nreturn lost\n"},
+	)
+	startsWatchdog = []edit{
+		{"type Lock struct {\n", "hint 0\ntype Lock struct {\nheld context.Context\nend context.CancelCauseFunc\ndone chan struct{}\n"},
 		{"id := rand.Text()", "id, sent := rand.Text(), time.Now()"},
-		{"\t\tl.id = id\n", ownFields + "token := id\nhint 1l.id, l.held, l.end, l.done = id, held, end, done\n"},
-		{"\tgone, err :=", "held, end, done := l.held, l.end, l.done\nhint 2gone, err :="},
-		{"err // still held", "errors.Join(err, lost)"},
-		{"ErrNotHeld // gone\n\t}\n\treturn nil\n}\n", `errors.Join(ErrNotHeld, lost)
-	}
-	return lost
-}
-
-func (l *Lock) Context() context.Context {
+		{"\t\tl.id = id\n", ownFields + "token := id\nhint 2l.id, l.held, l.end, l.done = id, held, end, done\n"},
+		{"func New(", `func (l *Lock) Context() context.Context {
 	if l.held != nil {
 		return l.held
 	}
@@ -129,7 +129,8 @@ func (l *Lock) Context() context.Context {
 	end(ErrNotHeld)
 	return ctx
 }
-`},
+
+func New(`},
 	}
 )
 
@@ -137,9 +138,15 @@ func (l *Lock) Context() context.Context {
 var carried = []answer{
 	{exercise: 4, own: true, name: "own lock, with the old rule for Unlock", breaks: "the contract", rule: "Unlock works even if", edits: ownPolling},
 	{exercise: 4, own: true, name: "own lock, step 1", breaks: "the rules of step 2", advice: polls, edits: slices.Concat(ownPolling, ignoresEndedContext)},
-	{exercise: 4, own: true, name: "own lock, the third hint", edits: []edit{
-		{checksCtx, "hint 1"}, {"\treturn nil\n}\n", ownFields + "hint 2}\n\nhint 0"}, {lockHead, lockHead + ownFields},
+	{exercise: 4, own: true, name: "own lock, the third hint for step 1", breaks: "the rules of step 2", advice: polls, edits: []edit{
+		{checksCtx, "hint 1"}, {"func New(", "hint 0\nfunc New("},
 	}},
+	{exercise: 4, own: true, name: "own lock, the third hint", edits: []edit{
+		{checksCtx, "hint 1"}, {"\treturn nil\n}\n", ownFields + "hint 3}\n\nhint 2"}, {lockHead, lockHead + ownFields},
+	}},
+	{exercise: 5, own: true, name: "own lock, the third hint for step 1", breaks: "the rules of step 2", edits: ownFirstStep},
+	{exercise: 5, own: true, name: "own lock, the third hint for step 2", breaks: "the rules of step 3", edits: append(slices.Clone(ownFirstStep),
+		edit{"\tgone, err :=", "end, done := l.end, l.done\nhint 3gone, err :="})},
 	{exercise: 5, own: true, name: "own lock that polls, the third hint", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog)},
 	{exercise: 5, own: true, name: "own lock, Context with a value receiver", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog,
 		[]edit{{"func (l *Lock) Context()", "func (l Lock) Context()"}})},

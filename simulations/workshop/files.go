@@ -114,7 +114,7 @@ func (e Exercise) Task(root string) (string, error) {
 }
 
 // Hints returns the hints in Markdown, from a vague one to nearly the answer. They are in the language of the output,
-// if they are translated.
+// if they are translated. Each has a section (###) for each of the Steps.
 func (e Exercise) Hints(root string) ([]string, error) {
 	text, err := readText(e.path(root, "hints.md"))
 	if chinese, missing := readText(e.path(root, "hints.zh-CN.md")); i18n.Chinese() && missing == nil {
