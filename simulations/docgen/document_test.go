@@ -31,7 +31,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/slides.md":              "shop-run code picture picture picture code picture shop-run sql shop-run",
 		"simulations/shop/README.md":              "code shop-exercises code shop-run sql code shop-run shop-table code",
 		"simulations/shop/job.md":                 "code starter-run code",
-		"simulations/shop/payment.md":             "code starter-run code sql",
+		"simulations/shop/payment.md":             "code starter-run code sql sql",
 		"stage1_setnx/README.md":                  "code code race code race broken-races",
 		"stage2_owner_token/README.md":            "code race code code race broken-races",
 		"stage3_lua/README.md":                    "code race code code race exploration-summary broken-races",
