@@ -41,7 +41,7 @@ const (
 	addAmount = `ALTER TABLE orders ADD amount int`
 
 	addOrderWithAmount = `INSERT INTO orders (wallet_id, id, amount) VALUES ($1, $2, $3)
-ON CONFLICT DO NOTHING`
+ON CONFLICT (id) DO NOTHING`
 	isSameOrder = `SELECT wallet_id = $1 AND amount = $3 FROM orders WHERE id = $2`
 )
 
