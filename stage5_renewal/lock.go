@@ -100,7 +100,10 @@ type leaseInfo struct {
 	ttl     time.Duration         // in whole milliseconds, as sent
 	sent    time.Time             // just before the last request, or the last successful renewal
 	lastErr atomic.Pointer[error] // why a waiter has no reply from Redis; nil after a reply
-	refused atomic.Bool           // the last reply to a waiter said that another process holds the lock
+
+	// busyUntil is when the other holder's lease ends, if Redis's latest answer to a waiter was that
+	// the lock is held. Only WithLock of stage 5 reads it.
+	busyUntil atomic.Pointer[time.Time]
 
 	// abandoned is true after Lock has given up and sent a release. That can still arrive, and
 	// would delete a new key with the same token.
@@ -127,14 +130,15 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // limits its time. Errors: those of TryLock.
 //
 // If a request fails, or its reply comes after the lease, Lock asks again. It gives up when at
-// least three requests in a row have failed for one ttl. Each can last as long as the client's
-// timeouts allow, by default five seconds or more. If ctx ends meanwhile, Lock joins both errors.
+// least three requests in a row have failed, and one ttl has passed since the first. Each can last
+// as long as the client's timeouts allow, by default five seconds or more. If ctx ends meanwhile,
+// Lock joins both errors. A pause just before it returns can still end the lease: that is ErrLost.
 //
 // When Lock gives up, or acquires the lock after ctx has ended, it tries once to release the key.
 // If this release is lost, or overtaken on the network, the key stays for one ttl.
 // If its subscription hangs, Lock gets no wake-up, and notices a release within ten seconds.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
-	_, err := l.acquire(ctx, ttl, l.waitOrAbandon)
+	_, err := l.acquire(ctx, ttl, l.orAbandon(l.wait))
 	return err
 }
 
@@ -177,7 +181,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	return lost
 }
 
-// acquire makes the attempt, which is l.try or l.waitOrAbandon, and stores the new state.
+// acquire makes the attempt, which is l.try or l.wait, and stores the new state.
 func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attemptFunc) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy

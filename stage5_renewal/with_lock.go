@@ -19,8 +19,8 @@ var (
 
 // WithLock calls work while it holds the lock. It waits for the lock for
 // at most wait; 0 means one attempt. work must stop when its context ends.
-// The result joins the error of work with ErrLost and ErrNotReleased, if
-// they apply. If another process holds the lock, it is ErrNotAcquired.
+// If another process holds the lock, WithLock returns ErrNotAcquired. After
+// work, it joins its error with ErrLost and ErrNotReleased, if they apply.
 func WithLock(
 	ctx context.Context, client redis.UniversalClient, name string,
 	ttl, wait time.Duration, work func(context.Context) error,
@@ -38,38 +38,56 @@ func WithLock(
 	return work(workCtx)
 }
 
-// acquireWithin returns nil if the lock is ours. It returns ErrNotAcquired only if Redis has said
-// that another process holds the lock: a server that fails or is silent gives another error.
-func (l *Lock) acquireWithin(ctx context.Context, ttl, wait time.Duration) error {
-	if wait < 0 {
+// acquireWithin returns nil if the lock is ours. With a wait of 0, only ctx and the client's
+// timeouts limit the time of the attempt.
+func (l *Lock) acquireWithin(ctx context.Context, ttl, wait time.Duration) (err error) {
+	switch {
+	case wait < 0:
 		return fmt.Errorf("%w: a wait of %v is negative", ErrInvalid, wait)
+	case wait == 0:
+		err = l.acquireAtOnce(ctx, ttl)
+	default:
+		err = l.acquireOrWait(ctx, ttl, wait)
 	}
-	if wait == 0 {
-		return l.acquireAtOnce(ctx, ttl)
+	if errors.Is(err, ErrLost) { // from WithLock, that would mean that the work was called
+		return errors.Join(errLateReply, ctx.Err())
 	}
+	return err
+}
+
+var errLateReply = errors.New("lock: not acquired, Redis replied only after the lease had ended")
+
+func (l *Lock) acquireAtOnce(ctx context.Context, ttl time.Duration) error {
+	acquired, err := l.acquire(ctx, ttl, l.orAbandon(l.try))
+	if err == nil && !acquired {
+		return ErrNotAcquired
+	}
+	return err
+}
+
+func (l *Lock) acquireOrWait(ctx context.Context, ttl, wait time.Duration) error {
 	waitCtx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	err := l.Lock(waitCtx, ttl)
-	if err != nil && l.lease != nil && l.lease.refused.Load() && waitCtx.Err() != nil {
+	if err != nil && waitCtx.Err() != nil && l.isKnownToBeBusy() {
 		return errors.Join(ErrNotAcquired, ctx.Err())
 	}
 	return err
 }
 
-// acquireAtOnce makes one attempt.
-func (l *Lock) acquireAtOnce(ctx context.Context, ttl time.Duration) error {
-	acquired, err := l.TryLock(ctx, ttl)
-	if err != nil {
-		_ = l.Unlock(ctx) // the key may be ours; if this fails too, its lease ends
-		return err
+// isKnownToBeBusy reports whether Redis has said that another process holds the lock, and has
+// neither failed nor fallen silent since. A waiter asks again when the other lease ends, and
+// Redis gets a second to reply.
+func (l *Lock) isKnownToBeBusy() bool {
+	if l.lease == nil { // nothing was sent
+		return false
 	}
-	if !acquired {
-		return ErrNotAcquired
-	}
-	return nil
+	until := l.lease.busyUntil.Load()
+	return until != nil && time.Since(*until) < time.Second
 }
 
 // releaseAfterWork unlocks, even if ctx has ended, and returns what the result means for the work.
+// With a silent server, that takes as long as the client's timeouts allow.
 func (l *Lock) releaseAfterWork(ctx context.Context) error {
 	err := l.Unlock(ctx)
 	switch {

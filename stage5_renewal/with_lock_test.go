@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -85,6 +86,32 @@ var badDay = []struct {
 		before: func(c call) { time.AfterFunc(wait+time.Millisecond, c.wire.Hold().Go) },
 	},
 	{
+		name: "Redis falls silent while the lock is busy", wait: wait, took: wait, want: []error{context.DeadlineExceeded},
+		before: func(c call) {
+			c.occupy(ttl)
+			time.AfterFunc(ttl/2, func() { time.AfterFunc(wait, c.wire.Hold().Go) })
+		},
+	},
+	{
+		name: "the wait ends during a request", wait: wait, took: wait, want: []error{renewal.ErrNotAcquired},
+		before: func(c call) {
+			c.occupy(wait - 10*time.Millisecond)
+			time.AfterFunc(2*ttl, func() { time.AfterFunc(ttl, c.wire.Hold().Go) })
+		},
+	},
+	{
+		name: "the only reply comes after the lease", took: 2 * ttl, want: []error{errOther},
+		before: func(c call) { time.AfterFunc(2*ttl, c.wire.HoldReply().Go) },
+	},
+	{
+		name: "the caller cancels during the release after a lost reply", took: ttl, want: []error{context.Canceled},
+		before: func(c call) {
+			c.wire.LoseReply()
+			time.AfterFunc(2*ttl, c.wire.HoldReply().Go)
+			time.AfterFunc(ttl, c.cancel)
+		},
+	},
+	{
 		name: "Redis fails while the lock is busy", wait: wait, took: wait, want: []error{contract.ErrCut, context.DeadlineExceeded},
 		before: func(c call) { c.occupy(2 * ttl); time.AfterFunc(2*ttl-time.Millisecond, c.wire.Cut) },
 	},
@@ -120,6 +147,7 @@ var badDay = []struct {
 
 var (
 	errPanic = errors.New("the panic has reached the caller")
+	errOther = errors.New("none of the results")
 	results  = []error{
 		errWork, errPanic, context.Canceled, context.DeadlineExceeded, contract.ErrCut,
 		renewal.ErrNotAcquired, renewal.ErrLost, renewal.ErrNotReleased, renewal.ErrInvalid, renewal.ErrNotHeld,
@@ -147,7 +175,6 @@ func TestWithLockOnABadDay(t *testing.T) {
 				})
 				require.Equal(t, test.work != nil, worked)
 				require.ElementsMatch(t, test.want, resultsIn(err), "%v", err)
-				require.Equal(t, test.want == nil, err == nil, "%v", err)
 				require.LessOrEqual(t, time.Since(start), test.took)
 
 				if errors.Is(err, renewal.ErrNotReleased) {
@@ -181,7 +208,24 @@ func resultsIn(err error) (found []error) {
 			found = append(found, result)
 		}
 	}
+	if err != nil && found == nil {
+		return []error{errOther}
+	}
 	return found
+}
+
+func TestClosedClientIsNoBusyLock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		server := embedded.New()
+		defer server.Close()
+		require.NoError(t, server.Set(lockKey, "another process"))
+		client := server.Connect()
+		defer time.Sleep(5 * time.Second) // lets the goroutines of go-redis end
+		time.AfterFunc(ttl, func() { _ = client.Close() })
+		err := renewal.WithLock(t.Context(), client, "order", ttl, wait, untilItsContextEnds)
+		require.ErrorIs(t, err, redis.ErrClosed)
+		require.NotErrorIs(t, err, renewal.ErrNotAcquired)
+	})
 }
 
 func TestWorkHasTheDeadlineOfTheCaller(t *testing.T) {

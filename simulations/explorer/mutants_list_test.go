@@ -96,7 +96,7 @@ var mutants = []mutant{
 		{"unlock.lua", "if type(receivers) == 'number' and receivers > 0 then", "if receivers then"},
 	}},
 	{"a waiter sleeps past its budget", 4, judge.BoundedWait, explorer.Bounds{Expiries: 2}, []edit{
-		{"lock.go", "l.acquire(ctx, ttl, l.waitOrAbandon)", "l.acquire(context.WithoutCancel(ctx), ttl, l.waitOrAbandon)"},
+		{"lock.go", "l.acquire(ctx, ttl, l.orAbandon(l.wait))", "l.acquire(context.WithoutCancel(ctx), ttl, l.orAbandon(l.wait))"},
 	}},
 	{"a waiter sleeps from the reply on", 4, judge.BoundedWait, explorer.Bounds{Faults: 1}, []edit{
 		{"lock.go", "sent.Add(retryIn)", "time.Now().Add(retryIn)"},

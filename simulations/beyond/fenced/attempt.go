@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// attemptFunc tries to acquire a lease, and reports whether it did. It is try or waitOrAbandon.
+// attemptFunc tries to acquire a lease, and reports whether it did. It is try or wait.
 type attemptFunc func(ctx context.Context, lease *leaseInfo) (bool, error)
 
 // try is the attempt of TryLock: one request, which does not join the queue.
@@ -15,15 +15,17 @@ func (l *Lock) try(ctx context.Context, lease *leaseInfo) (bool, error) {
 	return err == nil && retryIn == 0, err
 }
 
-// waitOrAbandon is the attempt of Lock. Callers do not unlock after an error, so it tries once
+// orAbandon is for callers that do not unlock after an error. If the attempt fails, it tries once
 // to release a key that may be ours. If ctx has ended, attemptAsync does that.
-func (l *Lock) waitOrAbandon(ctx context.Context, lease *leaseInfo) (bool, error) {
-	taken, err := l.wait(ctx, lease)
-	if err != nil && ctx.Err() == nil {
-		lease.abandoned = true
-		_, _ = l.release(ctx, lease) // if this fails too, the lease expires
+func (l *Lock) orAbandon(attempt attemptFunc) attemptFunc {
+	return func(ctx context.Context, lease *leaseInfo) (bool, error) {
+		taken, err := attempt(ctx, lease)
+		if err != nil && ctx.Err() == nil {
+			lease.abandoned = true
+			_, _ = l.release(ctx, lease) // if this fails too, the lease expires
+		}
+		return taken, err
 	}
-	return taken, err
 }
 
 // attemptAsync makes the attempt in its own goroutine, because a context does not interrupt

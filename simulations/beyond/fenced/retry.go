@@ -30,7 +30,7 @@ func (p *retryPolicy) afterRefusal(retryIn time.Duration, subscribed bool) time.
 	p.retried = true
 	p.failures = 0
 	p.lease.lastErr.Store(nil)
-	p.lease.refused.Store(true)
+	p.lease.busyUntil.Store(new(time.Now().Add(retryIn)))
 	if !subscribed { // not yet, or it is not permitted: no release wakes us
 		retryIn = min(retryIn, p.lease.ttl/10)
 	}
@@ -39,8 +39,8 @@ func (p *retryPolicy) afterRefusal(retryIn time.Duration, subscribed bool) time.
 
 // givesUp records a request that has failed, or whose reply came after the lease, and reports
 // whether the wait ends. It does if Redis rejects the first request, if the client is closed, or
-// if minFailures or more requests have failed for one TTL. Otherwise the next request finds out
-// whether Redis executed this one.
+// if at least minFailures requests in a row have failed, and one TTL has passed since the first.
+// Otherwise the next request finds out whether Redis executed this one.
 func (p *retryPolicy) givesUp(sent time.Time, err error) bool {
 	if p.failures == 0 {
 		p.failingSince = sent
@@ -50,7 +50,7 @@ func (p *retryPolicy) givesUp(sent time.Time, err error) bool {
 	exhausted := p.failures >= minFailures && time.Since(p.failingSince) >= p.lease.ttl
 	p.retried = true
 	p.lease.lastErr.Store(&err)
-	p.lease.refused.Store(false)
+	p.lease.busyUntil.Store(nil)
 	return rejected || exhausted || errors.Is(err, redis.ErrClosed)
 }
 
