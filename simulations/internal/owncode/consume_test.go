@@ -37,11 +37,16 @@ func (m *message) Ack(ctx context.Context) error {
 
 func TestNoMessageIsLost(t *testing.T) {
 	locktest.Explore(t, func(run *locktest.Run) {
-		m := &message{ID: "mail-7"}
+		m, succeeded := &message{ID: "mail-7"}, false
 		for range 2 { // the queue delivers it twice
-			run.Process(func(ctx context.Context, client *redis.Client) { _ = consume(ctx, client, m) })
+			run.Process(func(ctx context.Context, client *redis.Client) {
+				if consume(ctx, client, m) == nil {
+					succeeded = true
+				}
+			})
 		}
 		run.Wait()
 		require.False(run, m.acknowledged && !m.handled, "the message is lost")
+		require.False(run, succeeded && !m.acknowledged, "nil means done")
 	}, locktest.MaxPause(time.Second), locktest.Faults(1, locktest.Crash, locktest.FailedCall))
 }

@@ -19,7 +19,7 @@ import (
 var mistakes = []struct{ file, right, wrong, test string }{
 	{"transfer_test.go", "first, second := min(from, to), max(from, to)", "first, second := from, to", "TestOppositeTransfers"},
 	{"consume_test.go", "if err != nil {", "if err != nil && err != renewal.ErrNotAcquired {", "TestNoMessageIsLost"},
-	{"refresh_test.go", "return s.Spend(ctx, token)", "if s.Spend(ctx, token) != nil { s.claimed = false }; return nil", "TestTokenIsSpentAtMostOnce"},
+	{"refresh_test.go", "return s.Spend(ctx, token)", "err := s.Spend(ctx, token); s.claimed = err == nil; return err", "TestTokenIsSpentAtMostOnce"},
 }
 
 func TestMistakesAreFound(t *testing.T) {

@@ -45,11 +45,16 @@ func (s *session) Spend(ctx context.Context, token string) error {
 
 func TestTokenIsSpentAtMostOnce(t *testing.T) {
 	locktest.Explore(t, func(run *locktest.Run) {
-		s := new(session)
+		s, succeeded := new(session), 0
 		for range 2 {
-			run.Process(func(ctx context.Context, _ *redis.Client) { _ = refresh(ctx, s, "r0") })
+			run.Process(func(ctx context.Context, _ *redis.Client) {
+				if refresh(ctx, s, "r0") == nil {
+					succeeded++
+				}
+			})
 		}
 		run.Wait()
 		require.LessOrEqual(run, s.spent, 1)
+		require.LessOrEqual(run, succeeded, s.spent, "nil means spent")
 	}, locktest.Faults(2, locktest.Crash, locktest.FailedCall))
 }

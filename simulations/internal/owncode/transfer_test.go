@@ -2,6 +2,7 @@ package owncode
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -27,7 +28,8 @@ func withBoth(
 
 func TestOppositeTransfers(t *testing.T) {
 	locktest.Explore(t, func(run *locktest.Run) {
-		transfer := func(context.Context) error { return nil }
+		done := 0
+		transfer := func(context.Context) error { done++; return nil }
 		var errA, errB error
 		run.Process(func(ctx context.Context, client *redis.Client) {
 			errA = withBoth(ctx, client, "x", "y", transfer)
@@ -36,7 +38,7 @@ func TestOppositeTransfers(t *testing.T) {
 			errB = withBoth(ctx, client, "y", "x", transfer)
 		})
 		run.Wait()
-		require.NoError(run, errA)
-		require.NoError(run, errB)
+		require.NoError(run, errors.Join(errA, errB))
+		require.Equal(run, 2, done)
 	}, locktest.MaxPause(time.Second))
 }

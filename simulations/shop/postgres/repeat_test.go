@@ -72,3 +72,24 @@ func TestRepeatedPaymentIsComparedWithItsOrder(t *testing.T) {
 		require.Equal(t, repeat.accepted, <-accepted, id)
 	}
 }
+
+// The second claim begins before the first has committed, and the third afterwards.
+func TestOnlyOneClaimChangesARow(t *testing.T) {
+	db := pgtest.Start(t).NewSchema(t).Open(t, "refresh")
+	pgtest.Exec(t, db, createTokens)
+	pgtest.Exec(t, db, "INSERT INTO tokens VALUES ('r0')")
+	claim := func(exec func(string, ...any) (sql.Result, error)) (rows int64) {
+		result, err := exec(claimToken, "r0")
+		if assert.NoError(t, err) {
+			rows, _ = result.RowsAffected()
+		}
+		return rows
+	}
+	first, second := begin(t, db, "SELECT 1"), make(chan int64)
+	require.EqualValues(t, 1, claim(first.Exec))
+	go func() { second <- claim(db.Exec) }()
+	pgtest.Await(t, db, 1, pgtest.Blocked, "refresh")
+	require.NoError(t, first.Commit())
+	require.Zero(t, <-second)
+	require.Zero(t, claim(db.Exec))
+}

@@ -45,6 +45,12 @@ ON CONFLICT (id) DO NOTHING`
 	isSameOrder = `SELECT wallet_id = $1 AND amount = $3 FROM orders WHERE id = $2`
 )
 
+// The last lesson claims a single-use token before it spends it.
+const (
+	createTokens = `CREATE TABLE tokens (token text PRIMARY KEY, claimed boolean NOT NULL DEFAULT false)`
+	claimToken   = `UPDATE tokens SET claimed = true WHERE token = $1 AND NOT claimed`
+)
+
 // The statements that shop.GuardedTx adds.
 const (
 	decrementStock = `UPDATE events SET stock = stock - 1 WHERE id = $1 AND stock > 0`
