@@ -1,6 +1,24 @@
 // Package articles contains the locks of three articles as they are printed, so that the simulator can
 // judge them like any other lock. Do not use them for anything else. Start with Subjects, which lists
-// them; each lock is in a file of its own. The folder java has the same locks in Java.
+// them; each lock is in a file of its own.
+//
+// The locks send the same commands in the same order as the originals. The thread's ID is always 1, as in
+// the first thread of a Java process. The caller sets the name and the lease, which is truncated to
+// seconds. Article 3 gives no values for its prefix and its sleep; here they are "lock:" and 100 ms. In
+// Java, another thread can interrupt its waiters; in Go, nothing can.
+//
+// # In Java
+//
+// The folder java has the same locks with the clients of the articles: Spring's StringRedisTemplate for
+// article 1, and Jedis for the others. Each class is named after its lock, such as SetnxExpire. To judge
+// one, you need JDK 17 or later and Maven, and for races with a waiter also a Redis server:
+//
+//	(cd simulations/articles/java && mvn compile dependency:copy-dependencies)
+//	make judge JAVA_LOCK=articles.Owner JAVA_CP='.build/articles/classes:.build/articles/dependency/*'
+//
+// They get the same verdicts as the locks in Go, except in the race resent: Jedis does not resend, so its
+// locks hold. Spring sends EX before NX, and article 3 creates its own client, so it does not check the
+// client's type.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package articles
