@@ -46,8 +46,13 @@ func demands() [][]string {
 		i18n.Text("6.0.6, scripts, one connection per waiter"), i18n.Text("the same, and one command per third of the TTL"),
 	}, {
 		i18n.Text("The caller must"), i18n.Text("retry, and finish within the lease"), i18n.Text("the same"), i18n.Text("the same"),
-		i18n.Text("finish within the lease"), i18n.Text("stop when `Context()` ends, and always unlock"),
+		i18n.Text("finish within the lease"), i18n.Text("use `WithLock`, and stop when told"),
 	}}
+}
+
+// stageHeads returns the heads of the stages' columns.
+func stageHeads() []string {
+	return []string{"1. SETNX", i18n.Text("2. Token"), "3. Lua", i18n.Text("4. Waiting"), i18n.Text("5. Renewal")}
 }
 
 // stageComparison compares the stages.
@@ -58,7 +63,7 @@ func (g *Generator) stageComparison([]string) (string, error) {
 	}
 	head, roundTrips := []string{""}, []string{i18n.Text("Round trips to acquire and release")}
 	for i, stage := range simulations.Stages() {
-		head = append(head, fmt.Sprintf("[%s %d](%s/%s)", i18n.Text("stage"), i+1, stage.Name, readme))
+		head = append(head, fmt.Sprintf("[%s](%s/%s)", stageHeads()[i], stage.Name, readme))
 		roundTrips = append(roundTrips, fmt.Sprint(g.roundTrips(stage)))
 	}
 	rows := append([][]string{head}, purposes()...)

@@ -37,7 +37,10 @@ var (
 
 // stageVerdicts is a table of the races on the five stages.
 func (g *Generator) stageVerdicts([]string) (string, error) {
-	return markdownTable(g.verdicts(symbol, simulations.Scenarios(), simulations.Stages(), summaryColumn, costColumn)), nil
+	rows := g.verdicts(symbol, simulations.Scenarios(), simulations.Stages(), summaryColumn, costColumn)
+	head := rows[0]
+	copy(head[len(head)-len(stageHeads()):], stageHeads())
+	return markdownTable(rows), nil
 }
 
 // races is a table of the same races in detail, with the verdicts of the locks beyond the stages.
