@@ -22,7 +22,6 @@ func (g *Generator) blocks() map[string]Block {
 		"picture":      {Args: 2, Write: g.sideBySide},
 		"timeline":     {Args: 2, Write: g.timeline},
 		"side-by-side": {Args: 3, More: true, Write: g.sideBySide},
-		"broken-races": {Args: 2, Write: g.brokenRaces},
 
 		// Tables and lists.
 		"stage-comparison":    {Write: g.stageComparison},

@@ -40,9 +40,8 @@ func (l *Lab) documents() *docgen.Generator {
 		"judge":    {Args: 1, Write: l.judgeOutput},
 		"play":     {Args: 2, Write: l.gameScreen},
 
-		"exploration":         {Args: 1, Write: func(args []string) (string, error) { return l.exploration(g, args[0]) }},
-		"exploration-summary": {Args: 4, Write: l.explorationSummary},
-		"exploration-table":   {Write: l.explorationTable},
+		"exploration":       {Args: 1, Write: func(args []string) (string, error) { return l.exploration(g, args[0]) }},
+		"exploration-table": {Write: l.explorationTable},
 
 		"shop-run":    {Args: 2, More: true, Write: l.shopRun},
 		"starter-run": {Args: 1, Write: l.starterRun},
@@ -109,24 +108,6 @@ func (l *Lab) exploration(g *docgen.Generator, lock string) (string, error) {
 	}
 	result := l.exploreOnce(subject, bounds)
 	return g.Picture(report.OfExploration(subject, result), markdown.Fence("text", describeExploration(result, subject, bounds)))
-}
-
-// explorationSummary has the result of an exploration that must hold, and the command that repeats it: args are
-// the lock and the number of processes, expiries and faults.
-func (l *Lab) explorationSummary(args []string) (string, error) {
-	subject, bounds, err := parseExploration(arguments{stage: args[0], actors: args[1], expiries: args[2], faults: args[3]})
-	if err != nil {
-		return "", err
-	}
-	r := l.exploreOnce(subject, bounds)
-	if r.Verdict != verdict.Holds {
-		run := explorationHeading(subject, bounds) + describeExploration(r, subject, bounds)
-		return "", unexpectedRun{run: run, want: verdict.Holds.Word(), folders: sourceFolders(subject.Name)}
-	}
-	text := i18n.Sprintf("%s:\n%s%s\n        %s schedules through %s states; none breaks a promise\n\n%s\n",
-		bounds, verdictColumn(r.Verdict), checkedPromises(subject), drawing.Thousands(r.Schedules), drawing.Thousands(r.States),
-		commands.Make("explore", commands.Stage(subject.Name), fmt.Sprint(bounds.Actors), fmt.Sprint(max(bounds.Expiries, 0))))
-	return markdown.Fence("text", text), nil
 }
 
 // explorationTable has the verdict of an exploration for each stage.

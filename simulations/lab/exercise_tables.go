@@ -11,11 +11,11 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-// shopExerciseTable lists the exercises of the shop's lesson.
+// shopExerciseTable lists the required exercises of the shop's lesson.
 func shopExerciseTable([]string) (string, error) {
 	text := i18n.Text("| exercise | symptom |") + "\n|---|---|\n"
 	for _, e := range workshop.All() {
-		if e.Lesson() == shopLesson {
+		if e.Lesson() == shopLesson && !e.Optional {
 			text += fmt.Sprintf("| %d | %s |\n", e.Number, listedTitle(e))
 		}
 	}
