@@ -17,7 +17,8 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// TestScheduledJob shows each sentence of the answer in questions.md, in the situations of exercise 16.
+// TestScheduledJob shows why a job needs both a lock and a record, in the situations of exercise 16. shop/job.md refers
+// to its last run.
 func TestScheduledJob(t *testing.T) {
 	exercise, _ := shopcheck.ExerciseIn("simulations/shop/exercise16")
 	fails := func(title string, job shopcheck.Job, situation, schedule string) bool {

@@ -15,7 +15,7 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// Two processes that change rows of a database, for questions.md.
+// Two processes that change rows of a database, for the common questions in docs/choosing-a-lock.md.
 
 // process holds a lock for each row that it uses, and prints what it does.
 type process struct {

@@ -23,7 +23,7 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// Answers of questions.md that no race shows. Each test prints its run.
+// Statements of docs/choosing-a-lock.md and docs/redis-configuration.md that no race shows. Each test prints its run.
 
 const ttl = world.TTL
 
