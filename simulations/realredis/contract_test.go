@@ -165,7 +165,7 @@ func TestContractWithSentinel(t *testing.T) {
 	testAllContracts(t, s.Client)
 }
 
-// documentedRights returns the rights that redis-configuration.md recommends.
+// documentedRights returns the permissions that redis-configuration.md recommends.
 func documentedRights(t *testing.T) string {
 	readme, err := os.ReadFile("../docs/redis-configuration.md")
 	require.NoError(t, err)

@@ -14,6 +14,10 @@ import (
 )
 
 // ErrNoDelex: this server cannot release the lock, so TryLock did not acquire it.
+//
+// Some servers have related commands, which this package does not use. "DELIFEQ key token" releases
+// a lock since Valkey 9.0. "SET key token IFEQ token PX 10000" renews a lease since Redis 8.4 and
+// Valkey 8.1. The documentation of Dragonfly mentions neither.
 var ErrNoDelex = errors.New("lock: the server has no DELEX, which gives the lock back" +
 	" (Redis has it since 8.4, Valkey since 9.2, Dragonfly since 1.37)")
 

@@ -3,6 +3,30 @@
 // handlers, and payment.go for a wallet. replay_test.go repeats a run of the model. The folder server has a complete HTTP
 // handler to copy.
 //
+// "make check-postgres-tests" runs the tests. They start and remove their own servers on 127.0.0.1. They need Unix,
+// PostgreSQL and Redis (apt-get install postgresql redis-server), and are skipped without them.
+//
+// # Replays
+//
+// The lessons use a model of the database. A replay runs the same handlers on the real servers, and holds each statement
+// and Redis command until the model's trace reaches it. Every reply, the result of each handler, and the damage must be
+// the same, apart from random owner tokens, the time left on a lease, and the wording of a broken connection's error.
+//
+//   - A process is a goroutine with its own connections. A crash terminates them, and the process sends nothing more.
+//   - If the model waits for a row, PostgreSQL must report that the statement is blocked.
+//   - Slow work holds the write for that long in real time, and a watchdog may renew meanwhile. A long pause holds all
+//     steps, including renewals, until the lease expires in Redis.
+//   - For a commit without a reply, the driver's connection breaks, and the message is dropped, or delivered at once or later.
+//   - For a resent script, the reply is discarded, and the script is sent again.
+//   - For a failover, a real replica is cut off before the lost write. Then the primary is killed, and the replica promoted.
+//
+// A held step is past the client's last check of its context, like a request that is delayed in the network, so it is
+// executed even if the context ends meanwhile. Outside of a replay, database/sql rolls a transaction back if it notices
+// the end of the context before the commit.
+//
+// Replays do not cover faults of PostgreSQL itself, deadlocks, isolation levels other than READ COMMITTED, or what a
+// transaction may do after a statement that was cancelled or rejected during a wait.
+//
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package postgres
 

@@ -1,5 +1,15 @@
 // Server sells each buyer at most one ticket, and never more than
 // there are. Any number of its processes can share the database.
+//
+// An open transaction keeps the row of its event locked, so the server
+// limits the harm. PostgreSQL ends a statement of an order after 4 s,
+// and its transaction if the process sends nothing for 2 s. A request
+// ends after 5 s. No timeout ends a commit: one that hangs keeps its
+// row and its connection. An event gets at most 2 of the 10 connections
+// of a process, so other events are served unless five stall at once.
+//
+// Processes can start together, and during a stalled sale. SIGINT or
+// SIGTERM lets running orders finish.
 package main
 
 import (
