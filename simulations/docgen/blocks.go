@@ -32,7 +32,6 @@ func (g *Generator) blocks() map[string]Block {
 		"races":               {Write: g.races},
 		"promises":            {Write: promises},
 		"faults":              {Write: faultTable},
-		"application-faults":  {Write: applicationFaultTable},
 
 		// Source code.
 		"code":          {Args: 1, Write: g.code},

@@ -1,6 +1,3 @@
-// Package locktest tests a lock on Redis, or the code that uses one, inside an ordinary go test and without a Redis
-// server. TestLock finds the same errors in a lock as make judge. Explore runs your own processes in every interleaving,
-// and your own assertions check the data.
 package locktest
 
 import (
@@ -25,6 +22,8 @@ import (
 // once for each process, as in reality. If newLock is a function literal or part of a test, all processes share the
 // variables of the package, and TestLock cannot test a lock that holds a mutex during a command, or makes its token from
 // the time.
+//
+// A race in which the lock does not promise to hold is skipped. TestLock ignores REDIS_URL.
 //
 // A test can call TestLock once. To test several locks, use a subtest for each.
 func TestLock[C any, L locks.Locker](t *testing.T, newLock func(client C, name string) L) {

@@ -28,15 +28,15 @@ func defaultSettings() settings {
 func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.Delays = n, n }} }
 
 // MaxPause sets how long a process can be paused at one step. MaxPause(time.Second) means that processes are slow, but
-// that no lease of ten seconds ends. By default, a pause lasts until a TTL or a deadline ends, or less than a second.
-// After a TTL or a deadline, it can go on for as long again, or for less than a second, or while another one runs.
+// that no lease of ten seconds ends. Without MaxPause, a pause is shorter than a second, or outlasts a TTL or a deadline.
 func MaxPause(d time.Duration) Option { return Option{func(s *settings) { s.MaxPause = d }} }
 
 // Fault is a kind of fault.
 type Fault uint
 
 const (
-	// Crash stops a process for ever: before a step, or after its command or Call has had its effect.
+	// Crash stops a process for ever: before a step, or after its command or Call has had its effect. Its deferred
+	// calls take no steps.
 	Crash = Fault(faults.KindCrash)
 	// LostRequest makes a command fail that Redis has not executed.
 	LostRequest = Fault(faults.KindLostRequest)
@@ -76,19 +76,22 @@ func Faults(n int, kinds ...Fault) Option {
 	}}
 }
 
-// Preemptions limits how often in a run a step overtakes one whose turn it is. The test fails if the work limit
-// does not suffice for n. By default, Explore raises the limit as far as the work limit allows, and requires 2.
-// A run that has both kinds of pauses (see Expiries) counts two preemptions for that.
+// Preemptions limits how often one run may interrupt a process to let another go first. Some combinations of pauses
+// count as interruptions, too. The test fails if the work limit (see MaxSteps) does not suffice for n. By default,
+// Explore requires 2, and tries more as far as the work limit allows.
 func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions = n }} }
 
 // TimeLimit sets the simulated time after which a process that has not ended fails the test. The time of expiries does
-// not count. The default is five minutes.
+// not count. The default is five minutes. A run also fails after 10,000 steps.
 func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.TimeLimit = d }} }
 
 // MaxSteps limits the work: the steps of all runs together. Explore says when the test passes although they
 // are not enough. The default is 1,500,000 for the runs that it requires, and 300,000 once it has tried these.
-// If the required runs exceed 300,000 without MaxPause, the rest of the default goes to the pauses until a TTL ends.
+//
+// So a large test may pass after a partial search, and go test -v says what was skipped. Without MaxPause and MaxSteps,
+// a test whose required runs need more than 300,000 steps goes on only with the pauses in which a TTL ends.
 func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps, s.EnoughSteps = n, 0 }} }
 
-// Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE.
+// Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE. It follows the
+// schedule even if the other options exclude that run.
 func Replay(schedule string) Option { return Option{func(s *settings) { s.schedule = schedule }} }
