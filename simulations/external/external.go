@@ -16,6 +16,93 @@
 //   - own_clock.go notices timestamps, shifted_clock.go replaces them, and check_clock.go finds out whether they matter.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # Adapters
+//
+// "The protocol" in simulations/docs/judge-your-lock.md defines the calls and their results. make replay and make play
+// accept an adapter too. adapter.py is written for redis-py 8.2, and adapter.mjs for node-redis 6.4. Options of the
+// client, such as decode_responses, change the replies that the lock gets.
+//
+// The lab reuses processes, and refuses the commands of a destructor during "new". If it notices state from an earlier
+// run, such as an open circuit breaker, it repeats the check with new processes. It calls "lost" 50 times in each lease.
+// Sequences of calls have only "try" and "unlock", on one lock object in each process, and conventions do not apply.
+//
+// # Adapters in Java
+//
+// The JDK must be in the PATH. The class can have these optional methods; an exception in isLost means true.
+//
+//	boolean lock(long ttlMillis, long limitMillis)
+//	long token()
+//	boolean isLost()
+//
+// The lab calls the constructor in every run, so keep the client in a static field. All calls come from one thread. To
+// stop a watchdog, implement AutoCloseable: the lab calls close before it creates the next lock.
+//
+// To try one of the lab's adapters, with Maven and JDK 17 or later:
+//
+//	(cd simulations/external/java && mvn compile dependency:copy-dependencies)
+//	make judge JAVA_LOCK=adapters.SpringLock JAVA_CP='.build/java/classes:.build/java/dependency/*'
+//
+// Redisson needs the settings and the method unlock of RedissonLock, because its commands contain a random time, and its
+// own unlock does not wait for the last reply. With its watchdog, call config.setLockWatchdogTimeout(ttlMillis), because
+// the default lease of 30 seconds is too long to be judged.
+//
+// # Adapters in Go
+//
+// The lab builds a copy of simulations/foreign/adapters/program.go with the project's go.mod and Go version, and adds
+// runner.go from the same folder. The project's own builds ignore the copy. Point the lock at labAddress (host and port),
+// never at your application's server. In a package main, the adapter needs no import of the lock. The fields of labLock are:
+//
+//	Try     func(ctx, ttl) (bool, error)
+//	Unlock  func(ctx) error       // without an acquisition, a panic counts as an error
+//	Lock    func(ctx, ttl) error  // optional; waits until ctx ends
+//	Token   func() int64          // optional
+//	Lost    func() bool           // optional
+//
+// # The simulated server
+//
+// Replies arrive unchanged, in RESP2 or RESP3, but the lab itself answers HELLO, AUTH, CLIENT, PING, INFO, COMMAND and
+// SELECT. A key that is used in a second database gets a prefix. A lost request or reply arrives as an error on an open
+// connection, because many clients would otherwise resend the command after a random time. Only the race "resent" breaks
+// the connection, and a lock passes it if its client never resends.
+//
+// Unlike Redis, the simulated server sorts the fields of a hash, and words errors differently. It rejects invalid options
+// after MULTI at once, and returns scores in a transaction as text. Its Lua keeps more than 14 digits when it
+// concatenates a number, and may not read 2e3.
+//
+// # Real time
+//
+// The simulated clock does not advance while a program computes or sleeps. So a race runs in real time if a process waits
+// for the lock ("lock"), or must learn of its loss ("lost"). All races do if the lock sends commands between two calls,
+// as a watchdog does, depends on its own clock, or uses SUBSCRIBE or something that the embedded Redis lacks, such as
+// #!lua or cmsgpack. The result names the reason.
+//
+// A lock depends on its clock if its results or TTLs change when the lab shifts the timestamps that it sends, as with
+// PXAT. A timestamp in a random token changes nothing, so that lock is simulated, and its timelines may show a constant
+// instead. The lab may not notice a clock whose time the program never sends. To check that, set REDIS_URL and SHOW=all,
+// and compare the column "in real time".
+//
+// For races in real time, the lab starts redis-server if it is installed. With REDIS_URL, all races run on that server. A
+// lease takes one second instead of ten, except in races in which a process waits. A lock with a watchdog takes more than
+// a minute in all, and longer if it chooses its own lease.
+//
+// If all races run in real time, the judge tries neither other interleavings nor the general rules. Four fixed races then
+// replace the generated sequences of calls: failed-unlock, try-after-loss, use-after-loss (with an "unlock" after the
+// loss) and two-ttls. They also do for a reentrant lock that ends its lease by its own clock.
+//
+// # Programs that are not judged
+//
+// A program is not judged if it
+//
+//   - does not send its commands to REDIS_URL, or waits for the lock in "try";
+//   - takes more than 30 seconds for its first call, 10 seconds between two commands, or 30 seconds plus LIMIT for a
+//     call (a lock in Java gets six times as long);
+//   - sends more than 5,000 commands in a call other than "lock";
+//   - keeps the end of its lease in the value, and not in the TTL of the key;
+//   - needs real time, and has a lease of its own of more than 30 seconds (10 if all races need real time);
+//   - uses client-side caching, sends FLUSHDB or a similar command to a real server, or names a key without the lock's
+//     name on the server of your REDIS_URL;
+//   - behaves differently in equal runs, even in new processes.
 package external
 
 import (

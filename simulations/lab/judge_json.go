@@ -12,35 +12,109 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// These types are what make judge FORMAT=json prints. Programs read the names, so they must stay; new ones may
-// be added. simulations/docs/judge-json.md describes them.
-type (
-	jsonResult struct {
-		Lock           string               `json:"lock"`
-		Verdict        verdict.Verdict      `json:"verdict"`
-		Reason         string               `json:"reason,omitempty"`
-		CompilerErrors string               `json:"compiler_errors,omitempty"`
-		Crash          string               `json:"crash,omitempty"`
-		Incomplete     bool                 `json:"incomplete,omitempty"`
-		Methods        []string             `json:"methods"`
-		Key            string               `json:"key,omitempty"`
-		Ignored        []string             `json:"ignored_methods"`
-		Lease          string               `json:"lease,omitempty"`
-		Watchdog       bool                 `json:"watchdog,omitempty"`
-		Consequence    userlock.Consequence `json:"consequence,omitempty"`
-		Tested         []string             `json:"tested"`
-		NotTested      []string             `json:"not_tested"`
-		Assumptions    []string             `json:"assumptions"`
-		Advice         []string             `json:"advice"`
-		Kept           []judge.Invariant    `json:"kept"`
-		Broken         []judge.Invariant    `json:"broken"`
-		Violations     []jsonViolation      `json:"violations"`
-		Races          []jsonStep           `json:"races"`
-		Explorations   []jsonStep           `json:"explorations"`
-		Sequences      []jsonStep           `json:"sequences"`
-		Rules          []jsonStep           `json:"rules"`
-	}
+// jsonResult is what make judge FORMAT=json prints, even if the lock does not compile or cannot be judged. Its texts are
+// always English, and the exit status is the same as without JSON. Lists are always present, and other fields only if
+// they apply. Programs read the fields, so their names and meanings must stay; new ones may be added.
+//
+//	lock             the value of LOCK
+//	verdict          "holds", "BROKEN" or "not judged"
+//	reason           why the lock is not judged
+//	compiler_errors  the output of the compiler, if the lock does not compile
+//	crash            how the lock ended its process, if it did
+//	incomplete       true if the judge skipped steps because the lock ended its process
+//	methods          the methods that the judge found
+//	ignored_methods  the methods that it did not call
+//	key              the Redis key of the lock with the name "order"
+//	lease            how the lease differs from the TTL
+//	watchdog         true if the lock sends commands by itself
+//	consequence      that of the worst violation
+//	tested           the sentences of the text result that say what was tested
+//	not_tested       those that say what was not
+//	assumptions      those that say what the simulation assumes
+//	advice           those that give advice, or the next step if the lock is not judged
+//	kept             the promises that the lock keeps
+//	broken           the promises that it breaks, the most serious first
+//	violations       a run for each broken promise
+//	races            the result of each race
+//	explorations     the result of each attempt to try every interleaving
+//	sequences        the result of the sequences of calls
+//	rules            the result of each general rule and convention
+//
+// A violation has these fields:
+//
+//	promise      the broken promise
+//	text         what happened
+//	consequence  "two holders", "blocked", "fails" or "delay"; package userlock explains them
+//	solution     the stage that prevents it, or "fenced"
+//	race         the race in which it happened
+//	schedule     otherwise its schedule, which begins with "Seq:" for a sequence of calls, and "rule:" for a rule
+//	rule         the name of the rule that has shown the violation
+//	replay       the command that repeats the run
+//	timeline     the run as text, with the raw replies
+//	events       the run as a list; empty if the lock has ended its process, and the timeline then says how
+//
+// An event has these fields:
+//
+//	seconds         the time since the start of the run
+//	process         the process that caused the event; none if a lease ends, or if a group has several processes
+//	action          what happened
+//	result          the reply to a command
+//	owner           the owner of the lock after the event
+//	conflict        how the event breaks the promise, such as "key deleted"; see trace.ConflictKind
+//	repeated        how many more times the event before this one happened
+//	repeated_group  a group of events just before this one that happened again, in the same order:
+//	  events        how many events the group has
+//	  times         how many more times it happened
+//
+// An entry of races, explorations, sequences or rules has those of these fields that apply:
+//
+//	verdict         as above, or "stopped" (there were too many schedules or sequences to try all), "ended" (the
+//	                lock ended its process) or "not applicable" (the lock lacks what the race or the rule needs)
+//	reason          why the entry is not judged, or not applicable
+//	promise         the broken promise, if the verdict is "BROKEN"
+//	text            what happened then; for a rule, what the rule says
+//	race            the name of the race
+//	not_promised    true if the lock does not make the promise that the race broke, or if PROMISES omits it
+//	real_server     true if the race ran in real time, on the server of REDIS_URL or on one that the judge started
+//	bounds          the bounds of an exploration:
+//	  processes     the number of processes
+//	  expiries      the number of expiries
+//	  faults        the number of faults
+//	promises        the promises that the exploration or the sequences checked
+//	schedules       the number of schedules or sequences, unless it is too large to count
+//	delays_excused  the promises that a delay has broken, and that were checked again for worse violations
+//	length          the number of steps up to which the search of sequences was completed
+//	rule            the name of the rule
+//	failure         what the rule expected, and what happened
+//	convention      true if the rule is a convention of this project
+type jsonResult struct {
+	Lock           string               `json:"lock"`
+	Verdict        verdict.Verdict      `json:"verdict"`
+	Reason         string               `json:"reason,omitempty"`
+	CompilerErrors string               `json:"compiler_errors,omitempty"`
+	Crash          string               `json:"crash,omitempty"`
+	Incomplete     bool                 `json:"incomplete,omitempty"`
+	Methods        []string             `json:"methods"`
+	Key            string               `json:"key,omitempty"`
+	Ignored        []string             `json:"ignored_methods"`
+	Lease          string               `json:"lease,omitempty"`
+	Watchdog       bool                 `json:"watchdog,omitempty"`
+	Consequence    userlock.Consequence `json:"consequence,omitempty"`
+	Tested         []string             `json:"tested"`
+	NotTested      []string             `json:"not_tested"`
+	Assumptions    []string             `json:"assumptions"`
+	Advice         []string             `json:"advice"`
+	Kept           []judge.Invariant    `json:"kept"`
+	Broken         []judge.Invariant    `json:"broken"`
+	Violations     []jsonViolation      `json:"violations"`
+	Races          []jsonStep           `json:"races"`
+	Explorations   []jsonStep           `json:"explorations"`
+	Sequences      []jsonStep           `json:"sequences"`
+	Rules          []jsonStep           `json:"rules"`
+}
 
+// These are parts of jsonResult, so their names must stay.
+type (
 	// jsonStep is the result of a race, an exploration, the sequences of calls or a rule of the contract.
 	jsonStep struct {
 		Race       string            `json:"race,omitempty"`

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -19,25 +21,28 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// addNames adds the names of all fields in a JSON value.
-func addNames(names map[string]bool, value any) {
-	switch value := value.(type) {
-	case map[string]any:
-		for name, field := range value {
-			names[name] = true
-			addNames(names, field)
-		}
-	case []any:
-		for _, element := range value {
-			addNames(names, element)
+func TestEveryJSONFieldIsDescribed(t *testing.T) {
+	source, err := os.ReadFile("judge_json.go")
+	require.NoError(t, err)
+	var check func(reflect.Type)
+	check = func(part reflect.Type) {
+		switch part.Kind() {
+		case reflect.Slice, reflect.Pointer:
+			check(part.Elem())
+		case reflect.Struct:
+			for field := range part.Fields() {
+				name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+				described := regexp.MustCompile(`(?m)^//\t *` + name + `  +\S`).Match(source)
+				require.True(t, name != "" && described, "the comment of jsonResult must describe %s.%s", part, field.Name)
+				check(field.Type)
+			}
 		}
 	}
+	check(reflect.TypeFor[jsonResult]())
 }
 
 func TestJudgeAsJSON(t *testing.T) {
 	testlevel.Long(t)
-	document, err := os.ReadFile("../docs/judge-json.md")
-	require.NoError(t, err)
 	writeLock := func(text string) string {
 		folder := t.TempDir()
 		require.NoError(t, os.WriteFile(filepath.Join(folder, "lock.go"), []byte(text), 0o600))
@@ -161,12 +166,8 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 			require.Equal(t, test.folder, result.Lock)
 			test.check(result)
 
-			names, all := map[string]bool{}, map[string]any{}
+			all := map[string]any{}
 			require.NoError(t, json.Unmarshal(lab.out.Bytes(), &all))
-			addNames(names, all)
-			for name := range names {
-				require.True(t, strings.Contains(string(document), "`"+name+"`"), "the document must describe %s", name)
-			}
 			for _, list := range []string{"methods", "kept", "broken", "violations", "races", "explorations", "rules"} {
 				require.IsType(t, []any{}, all[list], list)
 			}

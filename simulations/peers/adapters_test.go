@@ -10,8 +10,8 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// The adapters that judge-your-lock.md links to work with make judge. The verdicts on redislock equal those in
-// the page about other libraries.
+// The adapters that judge-your-lock.md and package userlock name work with make judge. The verdicts on redislock
+// equal those in the page about other libraries.
 func TestAdapters(t *testing.T) {
 	testlevel.Normal(t)
 	documented := documentedVerdicts(t, "go")

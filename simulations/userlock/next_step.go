@@ -15,13 +15,13 @@ var nextSteps = map[cause.Cause]string{
 	cause.DoesNotCompile: i18n.Mark("Correct the errors of the compiler, and judge the lock again."),
 	cause.SeveralServers: i18n.Mark("To test all but the quorum, write an adapter that gives the lock one server."),
 	cause.Mutex: i18n.Mark("Use make judge with the folder of the lock's package. If the mutex belongs to a library, " +
-		"run the lock as a program: simulations/docs/other-languages.md"),
+		"run the lock as a program: see \"Other languages\" in simulations/docs/judge-your-lock.md."),
 	cause.UnclearKey: i18n.Mark("If the lock has a key that expires with the lease and exists only while the lock is held, name it in Subject.Key. " +
 		"Otherwise, test the code that uses the lock with locktest.Explore, which needs no such key."),
 	cause.MissingFeature: i18n.Mark("To run the races on a real server, use make judge with its address, such as REDIS_URL=redis://localhost:6379"),
-	cause.ProgramRefused: i18n.Mark("Compare the program with the protocol and the adapters in simulations/docs/other-languages.md, and judge it again."),
+	cause.ProgramRefused: i18n.Mark("Compare the program with the protocol and the adapters in simulations/docs/judge-your-lock.md, and judge it again."),
 	cause.EndedElsewhere: i18n.Mark("Look for the cause in the libraries of the lock. If one of them cannot be simulated, " +
-		"run the lock as a program: simulations/docs/other-languages.md"),
+		"run the lock as a program: see \"Other languages\" in simulations/docs/judge-your-lock.md."),
 	cause.Irreproducible: i18n.Mark("Make the runs repeatable: apart from its tokens, the commands of the lock must not depend on chance, " +
 		"on the order of a map, or on earlier runs."),
 	cause.Killed: i18n.Mark("Free some memory, or judge the lock with smaller bounds, such as FAULTS=0."),

@@ -19,7 +19,7 @@ const (
 	missing          // the verdict is not judged, unless there is a violation
 )
 
-// policy is what "The result" in docs/judge-your-lock.md describes. Of the rows for the verdict of a finding, the first one
+// policy is what "Verdicts" in the package comment describes. Of the rows for the verdict of a finding, the first one
 // that applies decides. If none applies, the finding has no effect.
 var policy = map[verdict.Verdict][]struct {
 	effect  effect

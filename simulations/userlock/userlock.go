@@ -9,6 +9,66 @@
 // handler.go judges an exercise of the ticket shop instead. docs/architecture.md lists what is tried more than once.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # What the judge checks
+//
+// simulations/docs/judge-your-lock.md introduces the judge. It runs the races of the course, and tries every interleaving
+// of two processes with up to one expiry and one fault. It also tries sequences of calls, which
+// go doc ./simulations/internal/sequences describes. make report shows each violation next to the source code.
+//
+// Further races test everyday use: simultaneous calls, work for 100 leases (8 in real time), work after a wait, a missing
+// wake-up, and a TTL under a second, which a lock may refuse. A watchdog must renew atomically, keep the TTL, and stop
+// after Unlock. Unlock is also called without an acquisition.
+//
+// General rules apply to every lock, and conventions are those of the stages. If the package does not define ErrNotHeld,
+// ErrHeld, ErrBusy, ErrInvalid or ErrLost, any error is accepted in its place. These checks change the verdict only if
+// they show a second holder, or a panic in ordinary use.
+//
+// To learn the lease, the judge acquires the lock with two TTLs, and reads the TTL of the key. It accepts a constant (1 s
+// to 15 min), a margin, rounding to seconds, or a factor of up to 4, and judges the lock with that lease. Any other
+// difference, such as a wrong unit, breaks a promise.
+//
+// # Verdicts
+//
+// A lock is BROKEN if it breaks one of its promises, or fails in a sequence of calls. It is also broken if it panics,
+// claims a lock that Redis refused, or has two holders when nothing went wrong. A lock with a watchdog must keep its
+// lease. The promise "sound" applies to every lock: a free lock can be acquired, nothing panics, every call returns, and
+// nothing is left behind. A lock is not judged if a check that could have found a violation did not run, or if its fault
+// was never injected.
+//
+// A violation has one of these consequences, the worst first:
+//
+//	two holders  Two processes can work, or write, at the same time.
+//	blocked      The lock, or a waiter, stays blocked for longer than a TTL.
+//	fails        The lock panics, does not work, or never stops sending commands.
+//	delay        A process waits for one TTL at most. Most locks that poll get this.
+//
+// # Limits
+//
+//   - The judge cannot test a lock that needs several Redis servers. With REDIS_URL, the key of the lock must show which
+//     process holds it.
+//   - The explorer sends up to 100,000 commands, unless ACTORS or EXPIRIES is set. If a lock that polls needs more, it
+//     tries every interleaving without a fault, and only some with one. If that is still too much, the lock is not judged.
+//   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
+//     failed renewal.
+//
+// # Locks in Go
+//
+// The folder may have a go.mod, a go.work or a vendor folder, and needs none. The judge does not write into it, and uses
+// the network only to download missing modules. The go command ignores an adapter in testdata/judge, so the project's
+// go.mod need not require the lab. In place of New, the package can have a function Subject that returns a
+// [locks.Subject]; simulations/peers/adapters/acquire shows one for a lock that takes its lease in the constructor.
+//
+// The judge ends a lock if a call uses three seconds of CPU time (two minutes with REDIS_URL), or 1 GB of memory. Where a
+// lock waits for a random time, math/rand returns its largest value, so that runs are repeatable.
+//
+// A lock must run as a program (see package external) if it
+//
+//   - creates its own Redis client, or uses another one than go-redis v9;
+//   - is in a package main, or starts a goroutine that runs until the process ends;
+//   - uses cgo in a package that is copied for each process (see package foreign);
+//   - needs separate variables of a package that is not copied, such as the standard library. For example, each copy of
+//     the lock's package would register the same flag in init.
 package userlock
 
 import (

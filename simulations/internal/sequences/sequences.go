@@ -5,6 +5,37 @@
 // conventions.go learns what the lock offers in its plainest use, and rules.go demands the same in every other use.
 // run.go executes one sequence, with the calls of object.go and the connections of process.go. record.go makes its
 // trace, and rounds.go looks for state that one sequence leaves to the next.
+//
+// # Steps
+//
+// Many bugs need a certain history, such as acquiring again after a loss. In a schedule such as Seq:a1.try,cut,a1.unlock,
+// a1 and a2 are lock objects of process A with the same name, a3 has another name, and b1 belongs to process B.
+//
+//	try, unlock   The object calls TryLock or Unlock.
+//	lock          It calls Lock, with a timeout of less than a lease.
+//	try-long      It calls TryLock with a longer TTL.
+//	lock-late     It waits in Lock until b1 releases the lock, after almost a lease.
+//	-lost         All requests of the call are lost, as in a1.try-lost.
+//	-noreply      The first reply of the call is lost, as in a1.unlock-noreply.
+//	almost, wait  Almost a lease passes, or two leases pass.
+//	cut           Process A cannot reach Redis for more than a lease.
+//	new           The same processes continue with new objects and names.
+//
+// # Rules
+//
+// Two callers never rely on the lock at once, a free lock is granted, and Unlock frees it. A success promises a whole
+// lease, so a retry that finds its own token after a lost reply must extend the key. A caller may repeat a failed Unlock,
+// but need not, so a watchdog must not keep the lock after one. A lock may be reentrant without extending its lease,
+// allow only one use of an object, or end its watchdog with the context.
+//
+// # Limits
+//
+// A sequence has up to four steps and at most one fault, which is in process A; with FAULTS=0, it has none. Of those with
+// four steps, only some are tried, with at most two unusual things, such as a fault and a second object. The judge stops
+// after 80,000 commands, and names the length that it has reached. A lock that polls is slowed to 20 commands per lease.
+//
+// A holder never asks again with another TTL. So a reentrant lock passes even if an inner call with a shorter TTL cuts
+// the outer lease short.
 package sequences
 
 import (

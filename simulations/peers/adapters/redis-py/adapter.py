@@ -1,4 +1,4 @@
-"""Lets the lab use the Lock of redis-py: see simulations/docs/other-languages.md."""
+"""Lets the lab use the Lock of redis-py: see simulations/docs/judge-your-lock.md."""
 import os
 
 import redis

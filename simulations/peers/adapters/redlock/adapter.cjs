@@ -1,4 +1,4 @@
-// Lets the lab use redlock: see simulations/docs/other-languages.md.
+// Lets the lab use redlock: see simulations/docs/judge-your-lock.md.
 const Redis = require("ioredis");
 const Redlock = require("redlock");
 
