@@ -2,6 +2,7 @@ package blocking_test
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -22,7 +23,9 @@ func buildReport(
 	if err := lock.Lock(waitCtx, 10*time.Second); err != nil {
 		return err
 	}
-	defer func() { err = lock.Unlock(context.WithoutCancel(ctx)) }()
+	defer func() {
+		err = errors.Join(err, lock.Unlock(context.WithoutCancel(ctx)))
+	}()
 	work()
 	return nil
 }

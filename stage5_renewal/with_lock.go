@@ -38,8 +38,8 @@ func WithLock(
 	return work(workCtx)
 }
 
-// acquireWithin returns nil if the lock is ours. With a wait of 0, only ctx and the client's
-// timeouts limit the time of the attempt.
+// acquireWithin returns nil if the lock is ours. A wait includes the time of the requests, so it
+// must be longer than a round trip. With a wait of 0, only ctx and the client's timeouts limit it.
 func (l *Lock) acquireWithin(ctx context.Context, ttl, wait time.Duration) (err error) {
 	switch {
 	case wait < 0:
