@@ -24,8 +24,14 @@ endif
 # $(call setting-of,NAME,name) returns a variable that make reads itself. It can also be typed in lower case.
 setting-of = $(if $(filter command,$(origin $2)),$($2),$($1))
 
-# These settings make compiling much faster; see "Build settings" in simulations/docs/testing.md. They are exported, so
-# that the go commands that the lab starts use the same compiled packages. Benchmarks measure the default build.
+# These settings make compiling much faster: they omit debug information, and turn off inlining in the Redis clients. They are
+# exported, so that the go commands that the lab starts use the same compiled packages. A judged lock does not get GOGC, and
+# benchmarks measure the default build. GOFLAGS and GOGC in the environment take precedence, but "make test GOFLAGS=-v" replaces
+# all flags, so that Go compiles everything again.
+#
+# With -trimpath, clones and temporary copies share compiled packages. Stack traces then show import paths instead of folders,
+# and .build/lab finds the source code only if the program or the working folder is in a clone. The first make judge for a lock
+# in another module compiles the packages of the lab once more.
 FAST_BUILD ?= $(if $(filter bench bench-explore,$(MAKECMDGOALS)),0,1)
 ifneq ($(call setting-of,FAST_BUILD,fast_build),0)
 user-flags := $(shell GOTOOLCHAIN=local go env GOFLAGS 2> /dev/null)

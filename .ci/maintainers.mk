@@ -1,5 +1,5 @@
-# The targets for those who change or teach the lab. The Makefile includes this file, and simulations/docs/testing.md
-# describes the tests and checks.
+# The targets for those who change or teach the lab. The Makefile includes this file, and simulations/README.md
+# says which tests to run.
 .PHONY: peers bench bench-explore room test-redis soak check check-lab check-code check-api update-api check-systems
 .PHONY: check-new-client check-docs check-race check-tests check-peers check-peers-code check-peers-tests
 .PHONY: check-postgres check-postgres-code check-postgres-tests
@@ -77,6 +77,19 @@ check-postgres-tests:
 	cd $(postgres-module) && $(long-test) -count=1 -p 1 -parallel 8 ./...
 
 # Checks
+#
+# make check needs a network the first time. Each part also runs alone:
+#
+#   check-api         compares the exported API with the last release; .ci/check-api has the details
+#   check-systems     runs go vet for Windows and macOS, on all three modules and their tests
+#   check-new-client  runs the tests of the shop and of locktest with a newer go-redis
+#   check-code        runs gofmt, go vet, staticcheck and go mod tidy -diff
+#   check-docs        checks every starter and answer of the exercises, and the generated documents
+#   check-race        runs the quick tests of concurrent packages with the race detector
+#   check-tests       runs the long level, except realredis; SLOW_FLAGS=-v passes more flags to go test
+#   test-redis        runs the long level of realredis: the races and rules on real servers
+#   check-peers       runs the checks and tests of the module simulations/peers
+#   check-postgres    runs the checks and tests of the module simulations/shop/postgres
 
 check: check-api check-systems check-new-client check-lab test-redis check-peers check-postgres
 check-lab: check-code check-docs check-race check-tests

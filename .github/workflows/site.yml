@@ -1,4 +1,5 @@
-# Publishes the page of make report, if the repository has GitHub Pages.
+# Publishes the page of make report, if the repository has GitHub Pages. To turn that on, choose "GitHub Actions" as the
+# source under "Pages" in the settings of the repository.
 name: site
 on:
   push:

@@ -3,6 +3,12 @@
 // "go test ./simulations/commands -update" the files of make help.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # Variables
+//
+// The name of a variable works in any case, singular or plural, and a misspelled one is an error. Variables that exclude each
+// other, such as LOCK and PROGRAM, are refused. In LOCK and JAVA_CP, ~ is the home folder. Package internal/makeargs has the
+// further rules for a call by make.
 package commands
 
 import (

@@ -82,6 +82,9 @@ func (c Command) namedArguments() string {
 	return strings.Join(names, ", ")
 }
 
+// anyLock names the variables of the argument theirs.
+const anyLock = "LOCK or PROGRAM or JAVA_LOCK with JAVA_CP"
+
 func (c Command) argument(i int) string {
 	switch c.Args[i] {
 	case inTarget:
@@ -89,7 +92,7 @@ func (c Command) argument(i int) string {
 	case run:
 		return i18n.Text("RACE or SCHEDULE")
 	case theirs:
-		return i18n.Text("LOCK or PROGRAM or JAVA_LOCK with JAVA_CP")
+		return i18n.Text(anyLock)
 	}
 	return string(c.Args[i])
 }

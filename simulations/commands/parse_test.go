@@ -17,7 +17,7 @@ func TestParseKnowsTheWordsOfMake(t *testing.T) {
 			want, err := c.Arguments(example.Args)
 			require.NoError(t, err)
 			for _, line := range []string{c.makeLine(example.Args), c.programLine("lab", example.Args), strings.Join(append([]string{"lab", c.Name}, example.Args...), " ")} {
-				if line == "" || strings.Contains(line, "  ") || strings.Contains(line, "=python3 ") { // an empty argument, or one without quotes
+				if line == "" {
 					continue
 				}
 				parsed, values, err := Parse(typed(line)[1:])
@@ -26,6 +26,19 @@ func TestParseKnowsTheWordsOfMake(t *testing.T) {
 				require.Equal(t, want, values, line)
 			}
 		}
+	}
+}
+
+// A printed command names the arguments after one that is left out, and keeps the parts of a program together.
+func TestParseReadsWhatMakePrints(t *testing.T) {
+	for _, words := range [][]string{
+		{"exercise", "3", "overrun"}, {"exercise", "3", "", "all"}, {"judge", "../lock", "", "", "", "", "", "all"},
+		{"judge", Program("python3 adapter.py")}, {"judge", Java("com.shop.LabAdapter", "../classes:../lib/*")},
+	} {
+		line := Make(words[0], words[1:]...)
+		c, values, err := Parse(typed(line)[1:])
+		require.NoError(t, err, line)
+		require.Equal(t, words, append([]string{c.Name}, values[:len(words)-1]...), line)
 	}
 }
 

@@ -3,27 +3,21 @@ package commands
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"redislocklab/simulations/internal/i18n"
 )
 
-// Reference returns a Markdown table of all targets of make, with the variables that each of them reads.
+// Reference returns a Markdown table of all targets of make, with the variables that each of them reads. It has the first
+// example of each command, and those that make help lists. LOCK stands for all variables that can name a lock of the user.
 func Reference() string {
-	text, group := i18n.Text("| command | what it does | variables |")+"\n|---|---|---|\n", ""
+	text := i18n.Text("| command | what it does | variables |") + "\n|---|---|---|\n"
 	for _, c := range table {
+		variables := strings.Replace(c.namedArguments(), i18n.Text(anyLock), "LOCK", 1)
 		for i, example := range c.Examples {
-			line, variables := c.makeLine(example.Args), ""
-			if line == "" {
-				continue
+			if line := c.makeLine(example.Args); line != "" && (i == 0 || example.inCourse) {
+				text += fmt.Sprintf("| `%s` | %s | %s |\n", line, i18n.Lookup(cmp.Or(example.Help, example.Note)), variables)
 			}
-			if c.Group != group {
-				group = c.Group
-				text += fmt.Sprintf("| **%s** |  |  |\n", i18n.Lookup(group))
-			}
-			if i == 0 {
-				variables = c.namedArguments()
-			}
-			text += fmt.Sprintf("| `%s` | %s | %s |\n", line, i18n.Lookup(cmp.Or(example.Help, example.Note)), variables)
 		}
 	}
 	return text

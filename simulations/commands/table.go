@@ -20,12 +20,9 @@ var (
 var table = []Command{
 	{
 		Group: lessons, Name: "next", Target: "next", Args: []Arg{"STAGE"}, Endless: true,
-		Source: Clone,
-		Busy:   i18n.Mark("finding your place in the course"),
-		Examples: []Example{
-			{Help: i18n.Mark("do the next step of the course"), inCourse: true},
-			{Args: []string{"3"}, Note: i18n.Mark("go on at that lesson: 0 to 5, shop, payment, job or own")},
-		},
+		Source:   Clone,
+		Busy:     i18n.Mark("finding your place in the course"),
+		Examples: []Example{{Help: i18n.Mark("do the next step of the course"), inCourse: true}},
 	}, {
 		Group: lessons, Name: "lesson", Target: "stage%", Args: []Arg{inTarget, "SHOW"}, Required: 1, Endless: true,
 		Source: AnySource,
@@ -33,24 +30,16 @@ var table = []Command{
 		Examples: []Example{
 			{Args: []string{"0"}, Help: i18n.Mark("see why a lock is needed"), inCourse: true},
 			{Args: []string{"1"}, Help: i18n.Mark("read the first of five lessons"), inCourse: true},
-			{Args: []string{"1", "change"}, Note: i18n.Mark("read only its second part, the solution")},
-			{Args: []string{"1", "more"}, Note: i18n.Mark("read its optional part")},
 		},
 	}, {
 		Group: lessons, Name: "diff", Target: "diff%", Args: []Arg{inTarget, "SHOW"}, Required: 1,
-		Source: AnySource,
-		Examples: []Example{
-			{Args: []string{"2"}, Help: i18n.Mark("show what stage 2 changes")},
-			{Args: []string{"4", "all"}, Note: i18n.Mark("show all changes, not only the idea")},
-		},
+		Source:   AnySource,
+		Examples: []Example{{Args: []string{"2"}, Help: i18n.Mark("show what stage 2 changes")}},
 	}, {
 		Group: lessons, Name: "shop", Target: "shop", Args: []Arg{"HANDLER", "CASE", "SHOW"}, Endless: true,
-		Source: AnySource,
-		Busy:   i18n.Mark("running the shop"),
-		Examples: []Example{
-			{Help: i18n.Mark("use a lock; then payment and job"), inCourse: true},
-			{Args: []string{"stage5", "pause"}, Note: i18n.Mark("show whether a handler keeps the data right")},
-		},
+		Source:   AnySource,
+		Busy:     i18n.Mark("running the shop"),
+		Examples: []Example{{Help: i18n.Mark("use a lock; then payment and job"), inCourse: true}},
 	}, {
 		Group: lessons, Name: "payment", Target: "payment", Args: []Arg{"SHOW"}, Endless: true,
 		Source:   AnySource,
@@ -65,13 +54,9 @@ var table = []Command{
 
 	{
 		Group: exercises, Name: "exercise", Target: "exercise%", Args: []Arg{inTarget, run, "SHOW"}, Required: 1, Endless: true,
-		Source: Clone,
-		Busy:   i18n.Mark("building and testing your lock"),
-		Examples: []Example{
-			{Args: []string{"1"}, Help: i18n.Mark("test the lock that you wrote"), inCourse: true},
-			{Args: []string{"3", "overrun"}, Note: i18n.Mark("run one race on your lock")},
-			{Args: []string{"3", "", "all"}, Note: i18n.Mark("show the task and the whole result")},
-		},
+		Source:   Clone,
+		Busy:     i18n.Mark("building and testing your lock"),
+		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("test the lock that you wrote"), inCourse: true}},
 	}, {
 		Group: exercises, Name: "hint", Target: "hint%", Args: []Arg{inTarget, "N"}, Required: 1,
 		Source:   AnySource,
@@ -106,11 +91,8 @@ var table = []Command{
 		},
 	}, {
 		Group: races, Name: "matrix", Target: "matrix", Args: []Arg{"STAGE"},
-		Busy: i18n.Mark("running every race on every lock"),
-		Examples: []Example{
-			{Help: i18n.Mark("run every race on every stage")},
-			{Args: []string{"setnx-expire"}, Note: i18n.Mark("run every race on one lock")},
-		},
+		Busy:     i18n.Mark("running every race on every lock"),
+		Examples: []Example{{Help: i18n.Mark("run every race on every stage")}},
 	}, {
 		Group: races, Name: "beyond", Target: "beyond",
 		Source:   AnySource,
@@ -118,12 +100,9 @@ var table = []Command{
 		Examples: []Example{{Help: i18n.Mark("show locks beyond stage 5")}},
 	}, {
 		Group: races, Name: "report", Target: "report", Args: []Arg{"STAGE", "SCHEDULE"},
-		Source: Clone,
-		Busy:   i18n.Mark("running every race on every lock"),
-		Examples: []Example{
-			{Help: i18n.Mark("write all runs to a web page")},
-			{Args: []string{"2", "AAAtBA"}, Note: i18n.Mark("write that page with one more run")},
-		},
+		Source:   Clone,
+		Busy:     i18n.Mark("running every race on every lock"),
+		Examples: []Example{{Help: i18n.Mark("write all runs to a web page")}},
 	}, {
 		Group: races, Target: "peers", Args: []Arg{"RACE", "SAVE"},
 		Examples: []Example{{
@@ -134,19 +113,12 @@ var table = []Command{
 
 	{
 		Group: explorer, Name: "explore", Target: "explore", Args: []Arg{"STAGE", "ACTORS", "EXPIRIES", "FAULTS", "SAMPLE"}, Required: 1, Endless: true,
-		Busy: i18n.Mark("trying the interleavings"),
-		Examples: []Example{
-			{Args: []string{"3"}, Help: i18n.Mark("try every interleaving of a lock")},
-			{Args: []string{"3", "3", "2", "1"}, Note: i18n.Mark("allow more processes, expiries and faults")},
-			{Args: []string{"5", "3", "2", "1", "60s"}, Note: i18n.Mark("try random schedules for a minute")},
-		},
+		Busy:     i18n.Mark("trying the interleavings"),
+		Examples: []Example{{Args: []string{"3"}, Help: i18n.Mark("try every interleaving of a lock")}},
 	}, {
 		Group: explorer, Name: "replay", Target: "replay", Args: []Arg{"STAGE", "SCHEDULE", "ACTORS", "PROMISES"}, Required: 2,
-		Busy: i18n.Mark("repeating the run"),
-		Examples: []Example{
-			{Args: []string{"2", "AAAtBA"}, Help: i18n.Mark("repeat one run")},
-			{Args: []string{"2", "AAAtBA", "3"}, Note: i18n.Mark("repeat it with three processes")},
-		},
+		Busy:     i18n.Mark("repeating the run"),
+		Examples: []Example{{Args: []string{"2", "AAAtBA"}, Help: i18n.Mark("repeat one run")}},
 	},
 
 	{
@@ -157,14 +129,8 @@ var table = []Command{
 
 	{
 		Group: yourLock, Name: "judge", Target: "judge", Args: []Arg{theirs, "ACTORS", "EXPIRIES", "FAULTS", "PROMISES", "FORMAT", "RULES", "SHOW"}, Required: 1, Endless: true,
-		Busy: i18n.Mark("building and testing the lock"),
-		Examples: []Example{
-			{Args: []string{"../my-project/lock"}, Help: i18n.Mark("test your own lock")},
-			{Args: []string{Program("python3 adapter.py")}, Note: i18n.Mark("test a lock in another language")},
-			{Args: []string{Java("com.shop.LabAdapter", "../shop/target/classes:../shop/target/dependency/*")}, Note: i18n.Mark("test a lock in Java")},
-			{Args: []string{"../my-project/lock", "", "", "", "", "", "", "all"}, Note: i18n.Mark("also show the result of each race and rule")},
-			{Args: []string{"../my-project/lock", "", "", "", "", "", "all"}, Note: i18n.Mark("also list the conventions that it breaks")},
-		},
+		Busy:     i18n.Mark("building and testing the lock"),
+		Examples: []Example{{Args: []string{"../my-project/lock"}, Help: i18n.Mark("test your own lock")}},
 	}, {
 		Group: yourLock, Name: "replay-lock", Target: "replay", Args: []Arg{theirs, run, "PROMISES", "ACTORS"}, Required: 2, Endless: true,
 		Source:   AnySource,

@@ -34,10 +34,9 @@ func (g *Generator) blocks() map[string]Block {
 		"faults":              {Write: faultTable},
 
 		// Source code.
-		"code":          {Args: 1, Write: g.code},
-		"diff":          {Args: 3, Write: g.diff},
-		"sql":           {Args: 1, More: true, Write: g.sql},
-		"package-graph": {Write: g.packageGraph},
+		"code": {Args: 1, Write: g.code},
+		"diff": {Args: 3, Write: g.diff},
+		"sql":  {Args: 1, More: true, Write: g.sql},
 
 		// The commands of the lab.
 		"commands":     {Write: func([]string) (string, error) { return commands.Reference(), nil }},

@@ -5,6 +5,7 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path"
 	"slices"
 	"strings"
@@ -16,30 +17,18 @@ import (
 // machinery is in the comment of each public package that users are not meant to import.
 const machinery = "This package is the lab's own machinery; simulations/README.md names the packages to import."
 
-// importHeadings has the heading under which each map of simulations names the packages to import.
+// importHeadings has the heading under which each README of simulations names the packages to import.
 var importHeadings = map[string]string{
 	"simulations/README.md":       "## Packages to import\n",
 	"simulations/README.zh-CN.md": "## 可以 import 的包\n",
 }
 
-func TestEveryFolderIsOnTheMap(t *testing.T) {
-	entries, err := os.ReadDir("..")
+// simulations/README.md has no list of all packages, but a command that prints the first sentence of each one's comment.
+func TestEveryPackageSaysWhatItDoes(t *testing.T) {
+	output, err := exec.Command("go", "list", "-e", "-find", "-f", "{{if not .Doc}}{{.ImportPath}}{{end}}", "../...").Output()
 	require.NoError(t, err)
-	packages, err := (&Generator{T: t, Root: "../.."}).packages()
-	require.NoError(t, err)
-	var folders []string
-	for _, entry := range entries {
-		if entry.IsDir() && entry.Name() != "internal" && !strings.HasPrefix(entry.Name(), ".") {
-			folders = append(folders, entry.Name())
-		}
-	}
-	for _, p := range packages {
-		if p.name != "simulations" {
-			folders = append(folders, p.name)
-		}
-	}
-	for page := range importHeadings {
-		require.Subset(t, links(readDocument(t, page)), folders, page)
+	for _, withoutComment := range strings.Fields(string(output)) {
+		require.Contains(t, withoutComment, "/exercise", "this package needs a comment")
 	}
 }
 

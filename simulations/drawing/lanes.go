@@ -2,6 +2,33 @@
 // words in it are in steps.go, event.go and command.go; the package picture uses them, too.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # Marks in a timeline
+//
+// A command appears at the time when it reaches Redis, without its key and value. These events need an explanation:
+//
+//	SET NX PX 10s            a command; the option GET is shown only if it finds the process's own token
+//	unlock.lua, a script     a script, with its file name if that is known
+//	@1                       the server that received the command, if there are several
+//	Unlock: not held         a method of the lock, and the error that it returned
+//	write with 2             a write to the protected resource, with the fencing token 2
+//	PUBLISH -> 1 receiver    a message; below a script, the script has sent it
+//	(9 times more)           the last event is repeated; with "last 2:", the last two are
+//	*                        an event of a Redis server, or repeated events of several processes
+//
+// For the lab's own scripts, and for SET NX, GET and DELEX on a key lock:{name}, a timeline shows after "->" what the reply means.
+// Other commands have their raw reply, such as DEL -> 1, and so has every command in JSON.
+//
+//	acquired, #2       the key now belongs to the process, here with the fencing token 2
+//	busy, 9s left      the key exists already
+//	renewed, released  the process has extended its lease, or deleted its key
+//	not ours           the key is gone or has another owner, so nothing was renewed or deleted
+//	A's token, A's     the key contains the owner token of A
+//	OK, free           a SET has created the key; with the option GET, free means that there was no previous value
+//	nil                a SET with NX has found the key, or a GET has not
+//	waits              the command blocks, and Redis replies later
+//	no reply           the request was lost, or the client has reached its read timeout
+//	delayed            Redis receives the request later
 package drawing
 
 import (

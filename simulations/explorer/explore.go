@@ -1,8 +1,3 @@
-// Package explorer is a model checker for locks: Explore executes every interleaving within bounds, and
-// Replay one of them. It does not know what a command means. Begin with simulations/docs/explorer-design.md, which follows one
-// exploration through the files, and with explore.go.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package explorer
 
 import (
@@ -42,7 +37,7 @@ func ExploreFewestSteps(t *testing.T, subject locks.Subject, bounds Bounds, from
 	return e.explore(t, goOn)
 }
 
-// options are what the caller of an exploration chooses. The reductions change no verdict: explorer-design.md
+// options are what the caller of an exploration chooses. The reductions change no verdict: the package comment
 // says why, and tests compare explorations with and without them.
 type options struct {
 	mergeStates         bool // explore each state once

@@ -20,7 +20,7 @@ func digestOf(text []byte) digest {
 	return digest(sum[:])
 }
 
-// state is all that decides how a run continues. explorer-design.md says why each part is necessary, and
+// state is all that decides how a run continues. The package comment says why each part is necessary, and
 // what is left out.
 type state struct {
 	shared                   digest // what Redis holds, and what the judge knows about the lock

@@ -8,7 +8,7 @@ import (
 
 // transitionCache predicts where a step leads, if an equal transition has been executed from another
 // state. This is possible for local transitions: they concern only one process and Redis, and take no
-// time. explorer-design.md says which these are, and how a wrong prediction is detected. LTSmin calls this
+// time. The package comment says which these are, and how a wrong prediction is detected. LTSmin calls this
 // local transition caching: Blom, van de Pol and Weber, "LTSmin: Distributed and Symbolic
 // Reachability", CAV 2010.
 type transitionCache struct {

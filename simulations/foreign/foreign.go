@@ -16,6 +16,17 @@
 // The rebuilt packages call package standin.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # What the processes share
+//
+// Each process has a copy of the lock's package, and of the packages that only it imports. The processes have the same host name,
+// and different results of os.Getpid. Mutexes from sync are replaced, because the simulated clock cannot advance while a
+// goroutine waits for one. The goroutines that a copy starts catch their panics, so that the result can show the run.
+//
+// The processes share libraries with 128 KB of source code or more, including their imports, or with assembly. They also share
+// packages that use cgo or register flags, metrics or protobuf types, and whatever a shared package imports. Packages that import
+// a Redis client, even indirectly, are always copied, with their internal packages. go-redis and the lab's other dependencies
+// come from the module cache, unless the lab is in the project's vendor folder too.
 package foreign
 
 import (

@@ -4,6 +4,12 @@
 // replays the moves, goal.go finds out what can be won, and hint.go, moves.go and screen.go write the text.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// PROMISES can name a promise that the lock does not make, as in "make play STAGE=3 PROMISES=exclusion".
+//
+// MOVES plays a game without typing, and so do moves on standard input, one in a line. The game omits the faults that are delays.
+// For a lock that cannot wait, no-orphan covers lost replies only if PROMISES names it. After stage 5, the next levels are the
+// locks of the articles.
 package game
 
 import (

@@ -4,6 +4,26 @@
 // record.go, holder.go and promises.go.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # Who holds the lock
+//
+// The judge does not take a lock's word for who owns it: the owner is the process whose command created the key. If the key does
+// not show the owner, for example because its value is a deadline, the judge checks on a copy of the data whether a new process
+// could acquire the lock. A process is in the critical section from the moment when its lock reports success until it unlocks,
+// crashes, or is told of a loss.
+//
+// # Adding a promise
+//
+//  1. Add a constant and its description to promises.go, and say in Promises which methods a lock must have to make it.
+//  2. Call violate where the judge can detect the violation, after the event has been recorded, with a conflict from
+//     trace/conflict.go. holder.go has what the judge stores about each process.
+//  3. If the promise depends on state that appears neither in the keys nor in the history of a process, add this state to
+//     Judge.State. Otherwise, the explorer merges states that are different.
+//  4. Add a lock that breaks the promise to one of the lists that explorer/lock_variants_test.go combines, or to
+//     explorer/mutants_list_test.go.
+//  5. Say which locks make the promise in simulations/docs/races.md, in both languages, and add it to userlock/consequence.go. To
+//     test it in exercise 5, add it to everyPromise in workshop/list.go.
+//  6. Run make docs, and the tests of explorer, lab and userlock.
 package judge
 
 import (

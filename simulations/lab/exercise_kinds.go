@@ -41,7 +41,7 @@ var lockExercise = exerciseKind{
 var handlerExercise = exerciseKind{
 	printed:   i18n.Mark("Your handler has printed in this run:"),
 	untouched: i18n.Mark("This is expected, because you have not changed the handler yet. Use the run to find the cause: %s, from line %d."),
-	done:      i18n.Mark("Done. The data is right in these situations. Their bounds are in simulations/docs/exercises.md."),
+	done:      i18n.Mark("Done. The data is right in these situations. `go doc ./simulations/internal/shopcheck` prints their bounds."),
 	fails:     i18n.Mark("Your handler does not pass the exercise yet: `%s` shows why."),
 	asGood:    i18n.Mark("Your handler passes the same checks as the answer."),
 	line:      situationLine,

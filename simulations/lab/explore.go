@@ -119,7 +119,7 @@ func noOrphanMeans() string {
 }
 
 const limits = "This result is valid within these bounds only, and no failover of Redis was tried. " +
-	"simulations/docs/explorer.md explains steps, expiries and faults, and how long leases, waits and work take."
+	"simulations/docs/races.md explains steps, expiries and faults, and how long leases, waits and work take."
 
 // interrupted is the exit status after Ctrl-C.
 const interrupted exitStatus = 130

@@ -3,6 +3,21 @@
 // program of package locklab.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # The course
+//
+// make next shows a lesson up to its question, then checks the exercise, and then shows the rest of the lesson. It leaves out
+// the optional exercises, does not stop at one that is solved, and repeats a part that the reader has quit with q.
+//
+// When one of the exercises 1 to 4 is solved, make next copies its files to the next one, with the new task at the top. It does
+// so only if that exercise is still its starter, and names the files that it replaces or removes.
+//
+// The reader's place is in the file .bookmark. Without it, make next goes on with the exercises that were changed, or after the
+// last lesson that was read. In a git clone, it also says if a starter or a finished stage was edited by mistake.
+//
+// # Output
+//
+// In a terminal, long output pauses after each screen. Output to a file or a pipe does not pause.
 package lab
 
 import (
@@ -27,7 +42,6 @@ import (
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/terminal"
 	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
 )
 
 // Lab runs one command.
@@ -50,8 +64,7 @@ type Lab struct {
 	notesLessons  bool             // in the bookmark of make next; tests leave that alone
 	fromMake      bool             // make has started the program
 	progressShown bool
-	explored      map[string]verdict.Report // see exploreOnce
-	built         *userlock.Together        // locks that a test has built in advance; else nil
+	built         *userlock.Together // locks that a test has built in advance; else nil
 }
 
 // run has the function of each command.

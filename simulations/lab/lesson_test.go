@@ -18,6 +18,7 @@ import (
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/terminal"
+	"redislocklab/simulations/workshop"
 )
 
 // A reader who wants to solve the exercise first reads the lesson in two parts.
@@ -198,7 +199,8 @@ func TestLesson4ShowsTheRunOfItsExercise(t *testing.T) {
 	lab := newLab(t)
 	timeline := regexp.MustCompile(`(?s)clock A.*?<- too late`).FindString(lab.showLesson("4", ""))
 	require.NotEmpty(t, timeline)
-	starter, err := lab.exerciseStart([]string{"4"})
+	e, judged, err := lab.judgeStarter("4")
 	require.NoError(t, err)
+	starter := lab.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)
 	require.Contains(t, strings.Join(strings.Fields(starter), " "), strings.Join(strings.Fields(timeline), " "))
 }

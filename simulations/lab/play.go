@@ -2,7 +2,6 @@ package lab
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -98,17 +97,4 @@ func replayAndPicture(s locks.Subject, bounds explorer.Bounds, schedule string, 
 	}
 	return text + fmt.Sprintf("%s\n          report/index.html#schedule=%s&lock=%s\n",
 		commands.Fold(markdown.Width, i18n.Text("Picture:  "), commands.Make("report", commands.Stage(s.Name), schedule)), schedule, s.Name)
-}
-
-// gameScreen returns what a player sees after some moves: args are the lock and the moves.
-func (l *Lab) gameScreen(args []string) (string, error) {
-	lock, moves := args[0], args[1]
-	var output strings.Builder
-	player := Lab{T: l.T, Root: l.Root, Out: &output}
-	if err := player.play(arguments{stage: lock, moves: moves}); err != nil && !errors.As(err, new(exitStatus)) {
-		return "", err
-	}
-	_, last, _ := strings.Cut(output.String(), "> "+moves+"\n\n")
-	last, _, _ = strings.Cut(last, "\n>")
-	return markdown.Fence("text", last), nil
 }

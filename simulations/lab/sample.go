@@ -31,7 +31,7 @@ func (l *Lab) sample(subject locks.Subject, bounds explorer.Bounds, duration str
 		return l.printExploration(sample.Report, subject, bounds)
 	}
 	fmt.Fprint(l.Out, markdown.Wrap(i18n.Sprintf("No promise broke in %s runs. This is no proof. The table shows how likely it "+
-		"was, at least, to find a mistake of each depth (simulations/docs/explorer.md):", drawing.Thousands(sample.Runs))), "\n", drawing.Pad(9, i18n.Text("depth")))
+		"was, at least, to find a mistake of each depth (simulations/docs/races.md):", drawing.Thousands(sample.Runs))), "\n", drawing.Pad(9, i18n.Text("depth")))
 	for depth := 1; depth <= explorer.MaxDepth; depth++ {
 		fmt.Fprintf(l.Out, "%9d", depth)
 	}

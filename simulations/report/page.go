@@ -5,6 +5,9 @@
 // names begin with "shop" add the runs of the ticket shop.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// In the source code, a frame marks the line that sent the latest command, or that caused the violation. "In between" lists what
+// happened between two commands of one process. .github/workflows/site.yml can publish the page after every push.
 package report
 
 import (

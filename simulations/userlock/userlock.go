@@ -6,7 +6,7 @@
 //
 // In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
 // explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.
-// handler.go judges an exercise of the ticket shop instead. docs/architecture.md lists what is tried more than once.
+// handler.go judges an exercise of the ticket shop instead. The comment of Lock.Run lists what is tried more than once.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 //
@@ -149,6 +149,20 @@ const maxStarts = 3
 // Run builds the lock and judges it. root is the folder of go.mod. Some times a second, Run passes the
 // current step to progress, which may be nil. The result contains everything that is wrong with the lock;
 // an error means that the judge could not do its work. Judged.Conclude gives the verdict.
+//
+// Some things are tried more than once. These are the retries, from the outermost to the innermost:
+//
+//   - If a program cannot be simulated, Run begins again in real time, once.
+//   - If the lock ends the child, Run starts another one for the remaining steps, up to three in all.
+//   - If a result may depend on state that a program has kept, independently calls Isolate of package external and runs the step
+//     again, until Isolate changes nothing. It has three levels, and each replaces the program's processes earlier.
+//   - When a program breaks a promise for the first time, confirm repeats the run once with new processes. If it then holds, the
+//     step is isolated.
+//   - If an error of a program's own spoils a race or a rule, repeatIfDisturbed repeats the step with new processes, up to twice.
+//   - If a watchdog loses its lease in real time, without a fault or in a fixed sequence, serverStep runs the race once more,
+//     because the lock may have been late.
+//   - If the lab itself is late in real time, or a run misses a premise of its race, realredis.Play begins the run again. After
+//     three tries, it is not judged.
 func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Judged, error) {
 	if progress == nil {
 		progress = func(Finding) {}

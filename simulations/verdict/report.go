@@ -2,6 +2,22 @@
 // exploration; then run.go, which runs a race and reports on it.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # Adding an output format
+//
+// Every format is created from a Report, and not from the text of another format.
+//
+//  1. Write a function that takes a trace.Trace, in a new package next to drawing (text) and picture (SVG). drawing.Steps
+//     describes the events in words, and combines repeated events. For LeaseEnded and StillFree, Action is empty, so your format
+//     needs its own text.
+//  2. Show which step breaks the promise. Its Conflict says what is wrong, and its Against is the number of the earlier step with
+//     which it conflicts. The first step has the number 1, and 0 means that there is none.
+//  3. To offer the format in make judge, add its name next to json in lab/judge.go, also in the error message; lab/judge_json.go
+//     is an example. Conclusion.Violations has a run for each broken promise. The violation of a rule has a Transcript instead,
+//     and if the lock has ended its process, there is only a Story.
+//  4. Add the format to FORMAT in simulations/docs/commands.md, in both languages.
+//  5. Test the function with simulations.Play: gc-pause breaks stage 2 and holds on stage 3, and node-down on quorum has three
+//     servers. Then run make docs and "go test -tags long -run Judge ./simulations/lab".
 package verdict
 
 import (

@@ -7,6 +7,35 @@
 // Each exercise is a package that only its own test imports, so that the lab works while it does not compile.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
+//
+// # How a lock is checked
+//
+// The checks stop at the first failure, in this order:
+//
+//  1. The contract, which has the rules of the task.
+//  2. The races in which the starter holds, and the race of the exercise.
+//  3. Every interleaving, within bounds.
+//
+// Exercises 4 and 5 check their steps in order, and the races of the starter last. A watchdog that never ends fails only in step
+// 2 of exercise 5. Some exercises end with another race or rule that the same bug breaks. What the reader's code prints is shown
+// for the failing run only. Correct solutions for earlier starters must still pass.
+//
+// Exercises 4 and 5 require less than their stages, and have shorter answers: a waiter need not recover from a lost reply.
+// Polling solves step 1 of exercise 4, and passes exercise 5. Step 2 of exercise 4 allows 12 commands in a wait of 9 seconds, not
+// counting PING and the handshake.
+//
+// # Adding an exercise
+//
+// simulations/README.md has the steps. The first line of a starter is "// Exercise 17: TITLE.", and the rest of that comment is
+// the task, which must state every rule that is checked. "// TODO" marks the place to change. For a handler, the title and the
+// task state a symptom, the TODO is the first line of the function, and the first hint names the mistake.
+//
+// The entry of a lock in list.go names the stage that it is based on, its races and explorations, and the rules of the contract
+// that it is spared; an optional lock also has a Mistake. The entry of a handler in internal/shopcheck/exercises.go names the
+// first situation in which the starter fails, and the situations that it adds to the basic ones. Its folder must be
+// shop/exercise with its number. An exercise that begins a new part of the course has a Heading.
+//
+// make check-postgres-tests also runs the starter and the answer of a handler on real servers.
 package workshop
 
 import (

@@ -20,7 +20,7 @@ func TestUpdateKeepsSolutions(t *testing.T) {
 			t.Skip(err)
 		}
 	}
-	for _, page := range []string{"exercises.md", "exercises.zh-CN.md"} {
+	for _, page := range []string{"commands.md", "commands.zh-CN.md"} {
 		text, err := readText(filepath.Join(root, "simulations", "docs", page))
 		require.NoError(t, err)
 		update := regexp.MustCompile("(?s)```sh\n(git stash.*?)```").FindSubmatch(text)

@@ -2,6 +2,27 @@
 // at which it applies, and its effect on a verdict. Package sim injects it.
 //
 // list.go has the faults, and fault.go explains their fields.
+//
+// # Adding a fault
+//
+//  1. In list.go, append an ID, a constant of the type Kinds, a value in All, and a trace.Kind if the event is new. Choose a
+//     letter that no fault has, and that is none of a, b, d, f, i, m, p, t, v, w and x, which have other meanings in a schedule.
+//     Set Excuses to what no lock can prevent after the event. If Redis refuses the command of Unlock, for example, the key
+//     stays, and without KeyLeft the judge would blame the lock.
+//  2. Inject the fault in internal/sim/hook.go. roundTrip.run has the phases of a command in order, and takeFault reports whether
+//     the fault is due. Record the event with Record. If Redis does not execute the command, also add it to the history of the
+//     process, as requestLost does; otherwise, the explorer merges states that are different. If the client gets an error, set
+//     Unanswered of the process, and yield before you return it, as disconnect does. Timelines show the text of the error
+//     untranslated, so keep it to a word or two.
+//  3. Export the kind in locktest/options.go, and translate the new messages.
+//  4. Run "go test ./simulations/internal/sim -update", and check the events of the new row in testdata/faults.golden there.
+//  5. See the fault with make replay. Run "make explore STAGE=4 FAULTS=1", and the same for stages 3 and 5. If a lock breaks,
+//     find out whether the lock is wrong, or an excuse is missing.
+//  6. Run "go test -tags long -run TestReductions ./simulations/explorer", which takes minutes, and make docs. Update the golden
+//     files.
+//
+// The explorer, a replay, the game and locktest.Explore then have the fault. To use it in a race, add a method like
+// LoseReplySomewhere to world/faults.go. A picture has no symbol for a new kind of event until you add one in picture/row.go.
 package faults
 
 import (

@@ -3,6 +3,9 @@
 //
 // The message of Text, Sprintf, Errorf, Mark and Error must be a constant, so that a test can compare the messages with
 // the catalogue. Arguments are not translated. Nothing may be decided by a text that this package has returned.
+//
+// A text in a table is marked with Mark, and translated with Lookup where it is printed. A template of the web page uses
+// {{text "..."}}, and a script localize('...'). If one English text needs two translations, TextIn gives it a context.
 package i18n
 
 import (

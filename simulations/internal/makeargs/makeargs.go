@@ -6,6 +6,11 @@
 // goal or for a program that the lab starts, and an exported variable stands in for one that is not typed.
 //
 // No message shows a value, because it could contain a password.
+//
+// An exported variable counts only under its exact name, and a typed one wins. The lab notes a typed variable that the command
+// does not use, and passes it on in the environment. Under another make, only the exact names count, because that make passes
+// on its own variables. The help, the tests and the checks do not start the lab, so they know a name only in upper or lower
+// case, and ignore others.
 package makeargs
 
 import (

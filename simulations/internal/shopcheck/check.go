@@ -2,6 +2,47 @@
 // check.go. damage.go says what right data is, database.go and queries.go are the model, and table.go lists the
 // handlers and situations of the lesson's table, and cell.go marks its cells. exercise.go checks the handler of an exercise.
 // The files whose names begin with "payment" are for exercise 15.
+//
+// # The situations of the exercises
+//
+// A handler can use the lock of any stage, and can wait or poll. Each request runs in a process of its own, with its own package
+// variables, so a sync.Mutex does not help. Except in situations with a pause beyond the lease, a run fails if a process deletes,
+// replaces or shortens another's lock: a key lock:{name}, or one that was set with NX and a TTL.
+//
+// In a preemption, a process is interrupted so that another one goes first. Exercises 9 to 14 try these situations:
+//
+//   - one-buyer, in-turn: buyers come alone, and must be served while there are tickets.
+//   - last-ticket, two-tickets: two buyers come at once, with up to two preemptions.
+//   - slow: two more buyers come during a sale of 3 seconds.
+//   - redis-error: two sales overlap, and any one request or reply of Redis is lost.
+//   - crash: a process crashes at any step, and a buyer must be served a minute later.
+//
+// Some of them try more:
+//
+//   - late (9 to 11): two requests overlap, with one preemption. A process can be delayed by up to a second while the other
+//     sleeps, at most twice in a run.
+//   - second-visit, double-click (11, 13, 14): one buyer orders twice, later or at the same time.
+//   - retry (11): a process crashes at any step, and its buyer tries again.
+//   - outage (12): two buyers arrive while Redis is down for 20 seconds.
+//   - dead-holder (12): two buyers arrive while the key of a crashed holder still exists.
+//   - long-pause, pause-two (14): a lease ends at any step. Its holder resumes before, during or after the next sale.
+//   - stall (14): a write is a minute late.
+//   - pause-click (14): one buyer sends two requests, and a process is paused beyond its lease.
+//   - commit (14): a commit returns an error, and takes effect at once, later or never.
+//
+// Only exercise 14 has conditional writes and a unique key. A new situation goes into exercise_situations.go, and into this list.
+//
+// Exercises 15 and 16 have their own situations. In exercise 15, a run has at most one fault, or two in gives-up. double-click
+// and two-orders have up to two preemptions, click-crash has up to one, and the others have none. In click-fault and two-fault,
+// the requests overlap while a failed call waits for its timeout. In outage and no-replies, every call to the provider fails for
+// the first minute: in outage without effect, and in no-replies after it has paid.
+//
+// In exercise 16, a run has at most one fault, and only together has preemptions, up to two. clocks and slow have three
+// instances, and the others two. The calls end at most 70 seconds after the report was sent, except in whole-hour. In send-outage
+// and read-outage, every call of Send or of IsDone fails for the first minute, without effect.
+//
+// "make exercise9 RACE=crash" tries one situation, and "make exercise9 SCHEDULE=ABAc-crash" shows one of its runs. If a schedule
+// does not end with the name of a situation, the first situation in which the starter fails is used.
 package shopcheck
 
 import (
