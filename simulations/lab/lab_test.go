@@ -160,13 +160,12 @@ func TestOutputFitsTheScreen(t *testing.T) {
 	}
 }
 
-func TestBeyondShowsEachLockAndNoOtherTopic(t *testing.T) {
+func TestBeyondShowsEachLock(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		text := lab.run(nil, "beyond")
 		for _, lock := range beyond.Subjects() {
 			require.Contains(t, text, "STAGE="+lock.Name)
 		}
-		require.NotContains(t, text, "ACL SETUSER")
 	})
 }
 

@@ -149,30 +149,13 @@ func (l *Lab) printSections(text string) error {
 	return nil
 }
 
-// beyondPages are the pages about the locks beyond the stages.
-var beyondPages = []string{"fencing.md", "quorum.md", "redis-configuration.md"}
-
-// beyondPart is a line in such a page that also has other topics. Only the text after it is about a lock.
-const beyondPart = "<!-- beyond -->\n"
-
-// beyond prints these pages.
+// beyond prints the page about the locks beyond the stages.
 func (l *Lab) beyond(arguments) error {
-	for i, page := range beyondPages {
-		text, err := l.documents().Page(filepath.Join("simulations", "docs", page), l.Language)
-		if err != nil {
-			return l.showIfUnexpected(err)
-		}
-		if _, part, found := strings.Cut(text, beyondPart); found {
-			text = part
-		}
-		if i > 0 {
-			fmt.Fprintln(l.Out)
-		}
-		if err := l.print(text); err != nil {
-			return err
-		}
+	text, err := l.documents().Page(filepath.Join("simulations", "docs", "beyond.md"), l.Language)
+	if err != nil {
+		return l.showIfUnexpected(err)
 	}
-	return nil
+	return l.print(text)
 }
 
 // stageFolder returns "stage3_lua" for "3".

@@ -40,7 +40,7 @@ func TestDefaultClientHasADeadConnection(t *testing.T) {
 	}
 }
 
-// The connections to all three nodes die. quorum keeps its lock only with a short read timeout, as quorum.md says.
+// The connections to all three nodes die. quorum keeps its lock only with a short read timeout, as its comment says.
 func TestQuorumHasDeadConnections(t *testing.T) {
 	t.Parallel()
 	const ttl = 4 * time.Second

@@ -1,5 +1,16 @@
 // Package fenced is stage 5 with a fencing token: a number that grows with every
 // acquisition, so that a Store can refuse a write that comes too late.
+//
+// The counter is the key lock:{name}:fence, which has no TTL. Redis keeps it for every name that
+// was ever used, so use a limited set of names. Do not delete a counter while its name can still be
+// used: the tokens start again at 1, and the store refuses new holders, but accepts an old one.
+//
+// A holder may read and write several times, and can be refused between two writes. Put writes that
+// belong together in one transaction, and roll it back if one of them is refused.
+//
+// A token protects only the store that checks it. A refused write does not undo a call to another
+// service, which needs an idempotency key. The token cannot be that key, because it changes with
+// every acquisition.
 package fenced
 
 import (

@@ -13,7 +13,7 @@ var ErrStale = errors.New("store: a newer fencing token has been here")
 // earlier holders. The zero value is ready to use, and safe for concurrent use.
 //
 // A Store cannot distinguish two holders with the same token, which Redis can issue after a
-// failover. A write on the condition of a version is safe even then; simulations/docs/fencing.md
+// failover. A write on the condition of a version is safe even then; simulations/docs/beyond.md
 // has the SQL for both methods.
 type Store struct {
 	mu     sync.Mutex

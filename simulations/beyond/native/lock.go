@@ -1,6 +1,10 @@
 // Package native is stage 3 without a script: one command, DELEX, compares and deletes.
 // It needs a server with that command. An older server replies "ERR unknown command";
 // TryLock then acquires nothing and returns ErrNoDelex.
+//
+// Such a server would otherwise reject the command only after the work. So the first TryLock of
+// each Lock sends a DELEX that deletes nothing; reuse the Lock to avoid this round trip. The package
+// calls Do, because the method DelExArgs of go-redis is experimental.
 package native
 
 import (

@@ -1,5 +1,12 @@
 // Package quorum is a lock on several independent Redis servers: Redlock, as redis.io
 // specifies it ("Distributed Locks with Redis"). It has no method that waits for the lock.
+//
+// The lease counts from just before the first command. One hundredth of it and 2 ms are
+// subtracted, because clocks do not run at exactly the same speed.
+//
+// The package differs from the specification in two ways. After a failed attempt, the caller has
+// to wait for a random time before it tries again. And the number of renewals is not limited:
+// they continue until the holder unlocks or crashes.
 package quorum
 
 import (
