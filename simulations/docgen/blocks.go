@@ -29,6 +29,7 @@ func (g *Generator) blocks() map[string]Block {
 		"stage-verdicts":      {Write: g.stageVerdicts},
 		"beyond-verdicts":     {Write: g.beyondVerdicts},
 		"article-verdicts":    {Write: g.articleVerdicts},
+		"library-verdicts":    {Args: 1, Write: g.libraryVerdicts},
 		"races":               {Write: g.races},
 		"promises":            {Write: promises},
 		"faults":              {Write: faultTable},

@@ -11,10 +11,10 @@ import (
 )
 
 // The adapters that judge-your-lock.md and package userlock name work with make judge. The verdicts on redislock
-// equal those in the page about other libraries.
+// equal the saved ones.
 func TestAdapters(t *testing.T) {
 	testlevel.Normal(t)
-	documented := documentedVerdicts(t, "go")
+	saved := readSaved(t, root).Find("redislock default").Races
 	for _, name := range []string{"redislock", "acquire"} {
 		judged, err := userlock.Lock{Folder: "simulations/peers/adapters/" + name}.Run(t.Context(), "../..", func(userlock.Finding) {})
 		require.NoError(t, err)
@@ -23,8 +23,8 @@ func TestAdapters(t *testing.T) {
 			if f.Checked != nil {
 				require.Equal(t, verdict.Holds, f.Verdict, f.Story)
 			}
-			if cells := documented[f.Step]; cells != nil && name == "redislock" {
-				require.Equal(t, cells[0], result{race: f.Step, report: verdict.Report{Verdict: f.Verdict}}.cell(), f.Step)
+			if want, found := saved[f.Step]; found && name == "redislock" {
+				require.Equal(t, want, f.Verdict, f.Step)
 			}
 		}
 	}

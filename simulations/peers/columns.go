@@ -20,6 +20,7 @@ import (
 type column struct {
 	locks.Subject
 	needsServer bool     // it uses client tracking, which only a real server has
+	renews      bool     // it is written in Go, and renews the lease by itself
 	program     *program // nil: the library is written in Go
 	heading     string   // its name in several lines, which "|" separates
 }
@@ -29,6 +30,9 @@ func (c column) inRealTime(race world.Scenario) bool {
 	return c.needsServer || c.program != nil && c.program.inRealTime(race)
 }
 
+// renewsLease reports whether the library renews the lease without a call by the holder.
+func (c column) renewsLease() bool { return c.renews || c.program != nil && c.program.renews }
+
 // columns returns the libraries in Go.
 func columns() []column {
 	return []column{
@@ -37,8 +41,8 @@ func columns() []column {
 		{heading: i18n.Mark("redsync|default"), Subject: locks.Subject{Name: i18n.Mark("redsync default"), NewOn: func(c []redis.UniversalClient, n string) locks.Locker { return NewRedsync(crashablePools(c), n) }}},
 		{heading: i18n.Mark("redsync|on 1|server"), Subject: redsyncSnippet(i18n.Mark("redsync on 1 server"), 1)},
 		{heading: i18n.Mark("redsync|on 3|servers"), Subject: redsyncSnippet(i18n.Mark("redsync on 3 servers"), 3)},
-		{heading: i18n.Mark("rueidis-|lock|without|tracking"), Subject: rueidislockSnippet()},
-		{heading: i18n.Mark("rueidis-|lock|with|tracking"), Subject: locks.Subject{Name: i18n.Mark("rueidislock with tracking"), Key: rueidislockKey}, needsServer: true},
+		{heading: i18n.Mark("rueidis-|lock|without|tracking"), Subject: rueidislockSnippet(), renews: true},
+		{heading: i18n.Mark("rueidis-|lock|with|tracking"), Subject: locks.Subject{Name: i18n.Mark("rueidislock with tracking"), Key: rueidislockKey}, needsServer: true, renews: true},
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"redislocklab/simulations/internal/i18n"
 )
 
-// group is a part of the output, and has a section in the page about other libraries.
+// group is a part of the output, and has a section in docs/measurements.md.
 type group struct {
 	name     string
 	title    string
@@ -31,15 +31,9 @@ func groups() []group {
 
 // output has the results of a group.
 type output struct {
-	group      group
-	results    map[string][]result
-	text       string // all tables with their explanations
-	incomplete bool   // a race was not run
-}
-
-// markdown returns the table of verdicts for the page.
-func (o output) markdown() string {
-	return withMarks(verdictTable(o.group.columns, o.results)).Markdown()
+	group   group
+	results map[string][]result
+	text    string // all tables with their explanations
 }
 
 // runGroups runs every race on every library.
@@ -56,8 +50,7 @@ func runGroups(t *testing.T) (outputs []output) {
 			own[race] = r[from : from+len(g.columns)]
 		}
 		from += len(g.columns)
-		incomplete := len(notRunReasons(g.columns, own)) > 0
-		outputs = append(outputs, output{g, own, g.describe(own), incomplete})
+		outputs = append(outputs, output{g, own, g.describe(own)})
 	}
 	return outputs
 }

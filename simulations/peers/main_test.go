@@ -17,7 +17,7 @@ import (
 // The test binary is the program of make peers, because the simulated clock exists only in a test.
 var (
 	show = flag.String("show", "", "all: run the races, and print the tables; or the name of a race: print the runs that break in it")
-	save = flag.Bool("save", false, "also write the tables into the page about other libraries")
+	save = flag.Bool("save", false, "also save the verdicts, for make docs")
 )
 
 func TestMain(m *testing.M) {
@@ -49,11 +49,12 @@ func TestShow(t *testing.T) {
 			saveBlocks(t)
 		}
 		fmt.Fprintln(screen, libraryTable(false))
-		for _, o := range runGroups(t) {
+		outputs := runGroups(t)
+		for _, o := range outputs {
 			fmt.Fprintf(screen, "%s\n\n%s\n", i18n.Lookup(o.group.title), o.text)
-			if *save && !t.Failed() && !o.incomplete {
-				require.NoError(t, Save(page, o.group.name, o.markdown))
-			}
+		}
+		if *save && !t.Failed() {
+			require.NoError(t, saveVerdicts(root, outputs))
 		}
 		fmt.Fprintln(screen, i18n.Text("make peers RACE=wait-budget shows the runs that break in a race."))
 	default:

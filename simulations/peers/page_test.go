@@ -2,30 +2,12 @@ package peers
 
 import (
 	"os"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/i18n"
 )
-
-// documentedVerdicts returns the cells of a table of verdicts in the page, by the name of their row.
-func documentedVerdicts(t *testing.T, group string) map[string][]string {
-	rows := map[string][]string{}
-	for line := range strings.Lines(readBlock(t, page+".md", group)) {
-		cells := strings.Split(strings.Trim(line, "| \n"), " | ")
-		for i, cell := range cells {
-			for verdict, mark := range marks {
-				if cell == mark {
-					cells[i] = verdict
-				}
-			}
-		}
-		rows[cells[0]] = cells[1:]
-	}
-	return rows
-}
 
 func readBlock(t *testing.T, file, name string) string {
 	document, err := os.ReadFile(documents + file)
@@ -52,15 +34,6 @@ func TestPage(t *testing.T) {
 		for _, b := range blocks() {
 			require.Equal(t, b.write(), readBlock(t, file, b.name), "in simulations/peers, go test -run TestPage . -save updates %s", file)
 		}
-	}
-	i18n.Use("zh")
-	for _, g := range groups() {
-		english, chinese := readBlock(t, page+".md", g.name), readBlock(t, page+".zh-CN.md", g.name)
-		for _, cell := range append(namesOf(g.columns), "race", exploration, notExplored) {
-			english = strings.ReplaceAll(english, " "+oneLine(cell)+" |", " "+oneLine(i18n.Lookup(cell))+" |")
-		}
-		english = strings.Replace(english, "| schedules |", "| "+i18n.TextIn("number", "schedules")+" |", 1)
-		require.Equal(t, english, chinese, "the verdicts are the same in both languages")
 	}
 }
 

@@ -2,7 +2,6 @@ package peers
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -27,36 +26,34 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The page about other libraries has the current verdicts. Real servers and other languages are for the long level.
+// The saved verdicts are the current ones; a race may have none yet. Real servers and other languages are for the long level.
 func TestVerdicts(t *testing.T) {
 	testlevel.Normal(t)
-	groups, selected := groups(), halfOfRedisson
+	selected := halfOfRedisson
 	if !testlevel.IsLong() {
 		selected = simulatedInGo
 	}
-	results := runAll(t, slices.Concat(groups[0].columns, groups[1].columns), selected)
-	from := 0
-	for _, g := range groups {
-		documented := documentedVerdicts(t, g.name)
-		for i, c := range g.columns {
-			for row, all := range results {
-				r := all[from+i]
-				if r.race == "" {
-					continue // not run, because of the level, or because something is not installed
-				}
-				if c.needsServer && row == "failover" && r.report.Verdict == verdict.Holds {
-					continue // runs that hold do not disprove one that broke
-				}
-				if race, err := simulations.FindScenario(row, simulations.Scenarios()); err == nil && documented[row][i] != r.cell() && c.inRealTime(race) {
-					r.report = c.run(t, race) // the machine is less busy now
-				}
-				require.Equal(t, documented[oneLine(row)][i], r.cell(), "%s on %s\n%s", row, r.column, r.report)
-				if row == exploration {
-					require.Equal(t, documented["schedules"][i], fmt.Sprint(r.report.Schedules), c.Name)
-				}
+	all, saved := slices.Concat(columns(), programColumns()), readSaved(t, root)
+	results := runAll(t, all, selected)
+	for i, c := range all {
+		lock := saved.Find(c.Name)
+		for _, race := range simulations.Scenarios() {
+			r, want := results[race.Name][i], lock.Races[race.Name]
+			if r.race == "" || want == "" {
+				continue // not run, because of the level or because something is not installed; or not saved
 			}
+			if c.needsServer && race.Name == "failover" && r.report.Verdict == verdict.Holds {
+				continue // runs that hold do not disprove one that broke
+			}
+			if r.report.Verdict != want && c.inRealTime(race) {
+				r.report = c.run(t, race) // the machine is less busy now
+			}
+			require.Equal(t, want, r.report.Verdict, "%s on %s\n%s", race.Name, c.Name, r.report)
 		}
-		from += len(g.columns)
+		if r := results[exploration][i]; r.race != "" && lock.Explored != "" {
+			require.Equal(t, lock.Explored, r.report.Verdict, "%s\n%s", c.Name, r.report)
+			require.Equal(t, lock.Schedules, r.report.Schedules, c.Name)
+		}
 	}
 }
 
@@ -102,9 +99,9 @@ func TestFeatures(t *testing.T) {
 		if feature == "several servers" { // the programs use one server
 			continue
 		}
-		verdicts := documentedVerdicts(t, "languages")
+		saved := readSaved(t, root)
 		for i, lock := range programColumns() {
-			cell := func(race string) verdict.Verdict { return verdict.Verdict(verdicts[race][i]) }
+			cell := func(race string) verdict.Verdict { return saved.Find(lock.Name).Races[race] }
 			require.Equal(t, shown(cell), programFeatures.of(feature)[i] == "yes", "%s: %s", lock.Name, feature)
 		}
 	}

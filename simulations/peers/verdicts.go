@@ -132,7 +132,7 @@ type withoutWait struct{ locks.Locker }
 
 // verdictTable returns the table of verdicts on some columns. results are those of these columns.
 func verdictTable(columns []column, results map[string][]result) Table {
-	table := Table{Names: append([]string{i18n.Mark("race")}, namesOf(columns)...), Headings: headingsOf(columns)}
+	table := Table{Headings: headingsOf(columns)}
 	for _, race := range simulations.Scenarios() {
 		row := []string{race.Name}
 		for _, r := range results[race.Name] {

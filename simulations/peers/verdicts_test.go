@@ -36,42 +36,30 @@ func sameResults(columns []column, v verdict.Verdict) map[string][]result {
 
 // In every column and race, a cell shows what the run found, whatever the library promises. What was not run says so.
 func TestEachSymbolHasOneMeaning(t *testing.T) {
-	for _, symbol := range []struct {
-		verdict        verdict.Verdict
-		terminal, page string
-	}{
-		{verdict.Holds, "holds", "✅"},
-		{verdict.Broken, "BROKEN", "❌"},
-		{verdict.NotOffered, "-", "–"},
-		{"", "not|run", "not|run"},
-	} {
+	for v, symbol := range map[verdict.Verdict]string{verdict.Holds: "holds", verdict.Broken: "BROKEN", verdict.NotOffered: "-", "": "not|run"} {
 		for _, g := range groups() {
-			results := sameResults(g.columns, symbol.verdict)
-			terminal, page := verdictTable(g.columns, results), withMarks(verdictTable(g.columns, results))
-			for n, row := range terminal.Rows[:len(terminal.Rows)-1] { // the last one has numbers
+			rows := verdictTable(g.columns, sameResults(g.columns, v)).Rows
+			for _, row := range rows[:len(rows)-1] { // the last one has numbers
 				for i, c := range g.columns {
-					want := []string{symbol.terminal, symbol.page}
+					want := symbol
 					if row[0] == exploration && !c.explored() {
-						want = []string{"not|explored", "not|explored"}
+						want = "not|explored"
 					}
-					require.Equal(t, want, []string{row[i+1], page.Rows[n][i+1]}, "%s on %s", row[0], c.Name)
+					require.Equal(t, want, row[i+1], "%s on %s", row[0], c.Name)
 				}
 			}
 		}
 	}
 }
 
-// The page has a dash only in races that need waiting or a watchdog, and no lock holds in a race that it has a limitation for.
-func TestDashesAndLimitationsInThePage(t *testing.T) {
-	for _, g := range groups() {
-		documented := documentedVerdicts(t, g.name)
+// Only races that need waiting or a watchdog cannot run, and no lock holds in a race that it has a limitation for.
+func TestSavedDashesAndLimitations(t *testing.T) {
+	for _, lock := range readSaved(t, root) {
 		for _, race := range simulations.Scenarios() {
-			for i, c := range g.columns {
-				cell := documented[race.Name][i]
-				require.True(t, cell != cannotRun || race.Waits || race.Renews, "%s can run on %s", race.Name, c.Name)
-				if limitationOf(c.Name, race.Name) != nil {
-					require.NotEqual(t, string(verdict.Holds), cell, "%s on %s", race.Name, c.Name)
-				}
+			v := lock.Races[race.Name]
+			require.True(t, v != verdict.NotOffered || race.Waits || race.Renews, "%s can run on %s", race.Name, lock.Name)
+			if limitationOf(lock.Name, race.Name) != nil {
+				require.NotEqual(t, verdict.Holds, v, "%s on %s", race.Name, lock.Name)
 			}
 		}
 	}

@@ -23,7 +23,7 @@ import (
 // The test binary is the program of make bench. It starts its own servers.
 var (
 	measure = flag.Bool("measure", false, "measure, and print the tables (some minutes)")
-	save    = flag.Bool("save", false, "write the tables and the chart into the documents")
+	save    = flag.Bool("save", false, "write the figures and the chart into docs/measurements.md")
 )
 
 func TestMain(m *testing.M) {
@@ -60,6 +60,19 @@ func TestMeasure(t *testing.T) {
 	}
 }
 
+// The page has every block that make bench SAVE=1 writes, in both languages.
+func TestSaveWritesIntoThePage(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir+"/docs", os.DirFS("../../docs")))
+	t.Chdir(dir + "/docs")
+	require.NoError(t, results{redis: "0.0.1"}.save())
+	for _, file := range []string{"measurements.md", "measurements.zh-CN.md"} {
+		page, err := os.ReadFile(file)
+		require.NoError(t, err)
+		require.Contains(t, string(page), "Redis 0.0.1")
+	}
+}
+
 // A short measurement has all tables, and a valid chart.
 func TestShortRun(t *testing.T) {
 	testlevel.Long(t)
@@ -71,14 +84,9 @@ func TestShortRun(t *testing.T) {
 	for _, c := range contestants() {
 		if c.name != "native" { // only some servers have DELEX
 			require.Contains(t, blocks["alone"](), "\n| "+c.name+" | ")
-			require.Equal(t, c.renews, strings.Contains(blocks["held"](), "\n| "+c.name+" | "), c.name)
 		}
 	}
 	require.Regexp(t, `(?m)^\| stage2 \|.* \| 3\.0 \|$`, blocks["alone"](), "the last column has the commands")
-	saved := blocks["handoff"]()
-	require.Contains(t, saved, "| stage5 | 2 |")
-	require.Contains(t, saved, "| stage5 | 128 |")
-	require.NotContains(t, saved, "| stage5 | 32 |")
 	for _, a := range measured.alone {
 		most := max(2, map[string]float64{"stage2": 3, "quorum": 6, "setnx-expire": 5}[a.name])
 		fewest := most

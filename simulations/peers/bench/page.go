@@ -9,10 +9,10 @@ import (
 	"redislocklab/simulations/peers"
 )
 
-// save writes the tables and the chart into simulations/docs, in English and in Chinese.
+// save writes the figures and the chart into simulations/docs, in English and in Chinese.
 func (r results) save() error {
 	for block, write := range r.blocks() {
-		if err := peers.Save("performance", block, write); err != nil {
+		if err := peers.Save("measurements", block, write); err != nil {
 			return err
 		}
 	}
@@ -26,16 +26,12 @@ func (r results) save() error {
 	return nil
 }
 
-// blocks returns the functions that write the blocks of the page, by name. The page has only the rows and columns that
-// its conclusions need; make bench prints all of them.
+// blocks returns the functions that write the blocks of the page, by name. The page has only the figures that its
+// conclusions need; make bench prints all of them.
 func (r results) blocks() map[string]func() string {
 	return map[string]func() string{
 		"machine": r.machineList,
-		"alone": withColumns(r.aloneTable(),
-			i18n.Mark("lock"), i18n.Mark("relative time"), i18n.Mark("quartiles"), "µs", i18n.Mark("commands")).Markdown,
-		"handoff": withColumns(r.extremes().handoffTable(),
-			i18n.Mark("lock"), i18n.Mark("waiters"), i18n.Mark("p50, ms"), i18n.Mark("commands"), i18n.Mark("longest wait")).Markdown,
-		"held": r.renewing().heldTable().Markdown,
+		"alone":   withColumns(r.aloneTable(), i18n.Mark("lock"), "µs", i18n.Mark("commands")).Markdown,
 	}
 }
 
@@ -55,20 +51,7 @@ func withColumns(table peers.Table, names ...string) peers.Table {
 	return narrow
 }
 
-// renewing returns the results with only the held locks that renew their lease.
-func (r results) renewing() results {
-	r.held = slices.DeleteFunc(slices.Clone(r.held), func(h held) bool { return !h.renews })
-	return r
-}
-
 // machineList returns the machine and the versions as a list in Markdown.
 func (r results) machineList() string {
 	return "- " + strings.Join(machine(r.redis), "\n- ") + "\n"
-}
-
-// extremes returns the results with only the handoffs of the fewest and the most waiters. The chart shows the others.
-func (r results) extremes() results {
-	fewest, most := r.handoffs[0].waiters, r.handoffs[len(r.handoffs)-1].waiters
-	r.handoffs = slices.DeleteFunc(slices.Clone(r.handoffs), func(h handoff) bool { return h.waiters != fewest && h.waiters != most })
-	return r
 }

@@ -47,7 +47,6 @@ func (r results) aloneTable() peers.Table {
 
 func (r results) handoffTable() peers.Table {
 	table := peers.Table{
-		Names:    []string{"lock", "waiters", "p50, ms", "p99, ms", "commands", "commands to connect", "connections", "longest wait", "acquisitions"},
 		Headings: []string{"|waiters", "p50|ms", "p99|ms", "com-|mands", "to con-|nect", "connec-|tions", "longest|wait", "|times"},
 		Figures:  true,
 	}
@@ -64,7 +63,6 @@ func (r results) handoffTable() peers.Table {
 
 func (r results) heldTable() peers.Table {
 	table := peers.Table{
-		Names:    []string{i18n.Mark("lock"), i18n.Mark("commands per second"), i18n.Mark("goroutines per lock"), i18n.Mark("KiB per lock")},
 		Headings: []string{"commands|per second", "goroutines|per lock", "KiB|per lock"},
 		Figures:  true,
 	}
