@@ -17,10 +17,10 @@ import (
 // not promise it.
 var waitBudget = course.Race{
 	Name:    "wait-budget",
-	What:    i18n.Mark("the network is slow, and the wait has a time limit"),
+	What:    i18n.Mark("the network is slow, and the wait has a timeout"),
 	About:   judge.BoundedWait,
 	Waits:   true,
-	Summary: i18n.Mark("a time limit on a slow network"),
+	Summary: i18n.Mark("a timeout on a slow network"),
 	Cost:    course.LateWait,
 	Breaks:  "block-forever block-budget",
 	Story: func(w *world.World) {

@@ -78,7 +78,7 @@ func TestBlockBudgetExceedsItsLimit(t *testing.T) {
 		w.Advance(9 * time.Second)
 	})
 	require.Equal(t, verdict.Broken, report.Verdict)
-	require.Equal(t, "B waited 6.6s, but its time limit was 1s", report.Violation.Text)
+	require.Equal(t, "B waited 6.6s, but its timeout was 1s", report.Violation.Text)
 	require.Equal(t, 6600*time.Millisecond, event(t, report.Trace, "B", "Lock: gave up").At)
 }
 

@@ -12,7 +12,7 @@ import (
 var waitLimit = Race{
 	Scenario: world.Scenario{
 		Name:  "wait-limit",
-		What:  i18n.Mark("a wait reaches its time limit"),
+		What:  i18n.Mark("a wait reaches its timeout"),
 		About: judge.BoundedWait,
 		Waits: true,
 	},

@@ -20,7 +20,7 @@ func (l sleeping) Lock(ctx context.Context, ttl time.Duration) error {
 		}
 		select {
 		case <-time.After(max(left, time.Millisecond)):
-		case <-ctx.Done(): // the time limit has ended
+		case <-ctx.Done(): // the timeout has ended
 			return ctx.Err()
 		}
 	}
