@@ -28,6 +28,10 @@ type visit struct {
 func (l *Lab) next(args arguments) error { return l.goOn(args.stage, l.runExercise) }
 
 func (l *Lab) goOn(stage string, check checker) error {
+	mark := readBookmark(l.Root)
+	if stage == ownLesson && !mark.hasReachedOwnLesson() {
+		return l.previewOwnLesson()
+	}
 	stops, remark, err := l.findPlace(stage)
 	if err != nil {
 		return err
@@ -57,6 +61,21 @@ func (l *Lab) goOn(stage string, check checker) error {
 		ending = i18n.Sprintf("You have not seen all of this part. To see it again: `%s`", v.command())
 	}
 	return l.printEnding(ending)
+}
+
+// previewOwnLesson prints the last lesson, and leaves the bookmark alone, because no other command shows that lesson.
+func (l *Lab) previewOwnLesson() error {
+	introduction, sections, err := l.guidedLesson(ownLesson, false)
+	if err != nil {
+		return err
+	}
+	if err := l.print(introduction); err != nil {
+		return err
+	}
+	if err := l.printSections(sections); err != nil {
+		return err
+	}
+	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To go on there: `%s`", commands.Make("next")))
 }
 
 func (v *visit) saveBookmark() { v.unsaved = bookmark{next: v.stops[0].name}.save(v.Root) }

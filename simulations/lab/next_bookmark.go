@@ -47,6 +47,11 @@ func (b bookmark) namesAPlace() bool {
 	return findStop(course(b), b.next) >= 0 || afterFormerEnd[b.next] != ""
 }
 
+// hasReachedOwnLesson reports whether no other lesson is left.
+func (b bookmark) hasReachedOwnLesson() bool {
+	return b.next == "lesson "+ownLesson || b.next == endStop || afterFormerEnd[b.next] == ownLesson
+}
+
 // save replaces the file in one step.
 func (b bookmark) save(root string) error {
 	text := fmt.Sprintf("# Where you are in the course. make next STAGE=0 starts again.\nnext: %s\nread: %s\n", b.next, b.read)

@@ -25,6 +25,9 @@ const (
 	ownLesson     = "own"
 )
 
+// endStop is the name of the last stop.
+const endStop = "complete"
+
 // afterFormerEnd has the names of the end in earlier bookmarks, each with the first lesson that was added after it.
 var afterFormerEnd = map[string]string{"end": paymentLesson, "finished": ownLesson}
 
@@ -43,7 +46,7 @@ func course(mark bookmark) []stop {
 		}
 		stops = append(stops, stop{name: exerciseStop(e), lesson: lesson, exercise: &e})
 	}
-	return append(stops, stop{name: "lesson " + ownLesson, lesson: ownLesson}, stop{name: "complete"})
+	return append(stops, stop{name: "lesson " + ownLesson, lesson: ownLesson}, stop{name: endStop})
 }
 
 // exerciseStop returns the name of the stop of an exercise.

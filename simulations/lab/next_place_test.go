@@ -135,3 +135,16 @@ func TestFailureInTheCourseHasNoLaterTerms(t *testing.T) {
 		}
 	})
 }
+
+func TestOwnLessonKeepsThePlace(t *testing.T) {
+	testlevel.Normal(t)
+	l := newLearner(t, newLab(t))
+	require.Regexp(t, `(?s)locktest.Explore.*make next\n$`, l.jump(ownLesson))
+	require.NoFileExists(t, filepath.Join(l.Root, bookmarkFile))
+	for before, after := range map[string]string{"lesson 4": "lesson 4", "end": "end", "lesson own": endStop, "finished": endStop} {
+		require.NoError(t, bookmark{next: before}.save(l.Root))
+		text := l.jump(ownLesson)
+		require.Equal(t, after, readBookmark(l.Root).next)
+		require.Equal(t, after == endStop, strings.Contains(text, "The end of the course"), before)
+	}
+}
