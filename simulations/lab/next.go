@@ -51,6 +51,8 @@ func (l *Lab) goOn(stage string, check checker) error {
 		return l.print(courseSummary() + "\n")
 	case stops[0].exercise == nil:
 		ending, err = v.beginLesson()
+	case mark.next == "":
+		ending, err = v.joinAtExercise(resultLines - height(remark))
 	default:
 		ending, err = v.checkExercise(resultLines - height(remark))
 	}

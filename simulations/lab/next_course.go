@@ -107,8 +107,11 @@ func (l *Lab) resume(mark bookmark) (remaining []stop, remark string, err error)
 	start := commands.Make("next", firstLesson)
 	switch {
 	case at >= 0:
-		return stops[at:], i18n.Sprintf("The course goes on with exercise %d, which you have changed. To begin at the start: `%s`",
-			stops[at].exercise.Number, start), nil
+		remark = i18n.Sprintf("Exercise %d has your code, so the course goes on there. To begin at the start: `%s`", stops[at].exercise.Number, start)
+		if stops[at-1].exercise == nil && stops[at].lesson != mark.read { // the code may have been carried there before the lesson
+			at--
+		}
+		return stops[at:], remark, nil
 	case mark.read != "" && mark.read != firstLesson:
 		remark = i18n.Sprintf("The course goes on after the lesson that you read last. To begin at the start: `%s`", start)
 	}

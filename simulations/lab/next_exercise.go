@@ -40,27 +40,41 @@ func (v *visit) beginExercise() (ending string, err error) {
 	return ending, nil
 }
 
+// joinAtExercise is checkExercise for the first call of make next. A lesson that was read with its own command has not
+// shown the task, so a reader who has changed nothing gets that instead.
+func (v *visit) joinAtExercise(lines int) (ending string, err error) {
+	e := *v.stops[0].exercise
+	changed, err := e.Changed(v.Root)
+	if err != nil {
+		return "", err
+	}
+	if changed {
+		return v.checkExercise(lines)
+	}
+	return v.introduce(e)
+}
+
 func (v *visit) judgeExercise(e workshop.Exercise) (userlock.Judged, error) {
 	v.showBusy(i18n.Text("building and testing your lock"))
 	return v.check(e, workshop.Request{})
 }
 
 // introduce prints the task of an exercise, and returns the sentence that names its file.
-func (l *Lab) introduce(e workshop.Exercise) (ending string, err error) {
-	task, err := l.exerciseTask(e)
+func (v *visit) introduce(e workshop.Exercise) (ending string, err error) {
+	task, err := v.exerciseTask(e)
 	if err != nil {
 		return "", err
 	}
-	ending = l.toEdit(e)
-	if e.IsHandler() {
+	ending = v.toEdit(e)
+	if e.IsHandler() && v.unsaved == nil {
 		ending = i18n.Sprintf("Your turn: find what is wrong in `%s`. For a run that fails, and to test your change: `%s`",
-			l.editedFile(e), commands.Make("next"))
+			v.editedFile(e), v.command())
 	}
 	task = optionalBefore(e) + strings.TrimSpace(task) + "\n"
-	if l.pager != nil && !l.pager.Fits(markdown.Render(task+"\n"+ending, false)) {
-		l.pause()
+	if v.pager != nil && !v.pager.Fits(markdown.Render(task+"\n"+ending, false)) {
+		v.pause()
 	}
-	return ending, l.print(task)
+	return ending, v.print(task)
 }
 
 // optionalBefore explains the gap in the numbers if the exercises just before e are optional.
@@ -79,14 +93,21 @@ func optionalBefore(e workshop.Exercise) string {
 		strings.Join(numbers, i18n.TextIn("enumeration", ", ")), commands.Make("progress")) + "\n\n"
 }
 
-func (l *Lab) toEdit(e workshop.Exercise) string {
-	return i18n.Sprintf("Your turn: edit `%s`. Then: `%s`", l.editedFile(e), commands.Make("next"))
+// toEdit names the file of an exercise, and the command after the edit. Without a bookmark, that command begins the
+// lesson again, and shows no failure.
+func (v *visit) toEdit(e workshop.Exercise) string {
+	if v.unsaved != nil {
+		return i18n.Sprintf("Your turn: edit `%s` until `%s` passes. Then: `%s`", v.editedFile(e), exerciseCommand(e), v.command())
+	}
+	return i18n.Sprintf("Your turn: edit `%s`. Then: `%s`", v.editedFile(e), v.command())
 }
 
-// toSkip names the command that goes on after an exploration that has reached its limits, as it will every time. Only
+// toSkip names the commands that go on after an exploration that has reached its limits, as it will every time. Only
 // that of a lock ends so, and a lesson follows each lock.
-func toSkip(next stop) string {
-	return i18n.Sprintf("The check has reached its limits, and has found no bug. To go on anyway: `%s`", commands.Make("next", next.lesson))
+func toSkip(here, next stop) string {
+	return i18n.Sprintf("The check has reached its limits, and has found no bug. You can go on anyway, but your lock is not copied "+
+		"to the next exercise. Read the rest of the lesson with `%s`. Then: `%s`",
+		commands.Make("lesson", here.lesson, "change"), commands.Make("next", next.lesson))
 }
 
 // checkExercise checks the exercise of the first stop. If it is not solved, checkExercise prints a result of at most that many
@@ -102,7 +123,7 @@ func (v *visit) checkExercise(lines int) (ending string, err error) {
 	}
 	way := wayOn{closing: v.toEdit(e)}
 	if !fails(judged) {
-		way.closing = toSkip(v.stops[1])
+		way.closing = toSkip(v.stops[0], v.stops[1])
 	}
 	view := v.viewOf(e, workshop.Request{}, judged, way)
 	view.lines, view.brief, view.wrongFile = lines, true, v.wrongFile(e)

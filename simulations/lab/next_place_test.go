@@ -89,6 +89,7 @@ func TestNextWithAnUnusableBookmark(t *testing.T) {
 	text := l.jump("")
 	require.Regexp(t, `(?s)cannot be saved.*sync.Mutex.*make next STAGE=1\n$`, text)
 	require.NotContains(t, text, "unfinished")
+	require.Regexp(t, `(?s)Your turn.*make\s+exercise1.*make next STAGE=1\n$`, l.jump("1"))
 }
 
 func TestNextNoticesAnEditInTheWrongFile(t *testing.T) {
@@ -147,4 +148,18 @@ func TestOwnLessonKeepsThePlace(t *testing.T) {
 		require.Equal(t, after, readBookmark(l.Root).next)
 		require.Equal(t, after == endStop, strings.Contains(text, "The end of the course"), before)
 	}
+}
+
+func TestLostBookmarkSkipsNoLesson(t *testing.T) {
+	testlevel.Normal(t)
+	l := newLearner(t, newLab(t))
+	l.solve(1)
+	l.next(nil) // carries the lock to exercise 2
+	want := l.next(nil)
+	require.Contains(t, want, "Exercise 2:")
+	file := filepath.Join(l.Root, bookmarkFile)
+	require.NoError(t, os.Remove(file))
+	require.Contains(t, l.next(nil), want)
+	require.NoError(t, os.WriteFile(file, []byte("damaged"), 0o644))
+	require.Contains(t, l.next(nil), want)
 }

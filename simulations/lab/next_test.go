@@ -154,8 +154,9 @@ func TestNextFindsThePlace(t *testing.T) {
 		return l.checked
 	}
 	l.run(nil, "lesson", "1")
-	require.Contains(t, l.next(exitStatus(1)), "make next STAGE=0")
-	require.Equal(t, []int{1}, l.checked, "the reader has read its lesson")
+	text := l.next(nil)
+	require.Regexp(t, `(?s)make next STAGE=0.*Exercise 1:.*Your turn`, text, "the reader has read the lesson, but not the task")
+	require.NotContains(t, text, "BROKEN")
 	l.run(nil, "lesson", "2")
 	l.next(exitStatus(1))
 	require.Equal(t, []int{1}, l.checked, "a look at another lesson does not move the bookmark")
@@ -226,6 +227,7 @@ func TestNextSaysHowToReplaceAnEarlierCopy(t *testing.T) {
 // The line about the place counts, too.
 func TestNextFitsTheScreenWithoutABookmark(t *testing.T) {
 	l := newLearner(t, newLab(t))
+	l.noteLesson("1")
 	require.NoError(t, os.WriteFile(filepath.Join(l.Root, workshop.All()[0].Folder, "added.go"), nil, 0o644))
 	l.next(exitStatus(1))
 }
@@ -241,6 +243,7 @@ func TestNextNamesAWayPastAStoppedCheck(t *testing.T) {
 		require.NoError(t, bookmark{next: s.name}.save(l.Root))
 		l.out.Reset()
 		require.NoError(t, l.goOn("", l.check))
+		require.Regexp(t, `(?s)not\s+copied.*make\s+stage`+s.lesson+`\s+SHOW=change`, l.out.String())
 		want := "make next STAGE=" + stops[i+1].lesson
 		require.True(t, strings.HasSuffix(l.out.String(), want+"\n"), l.out.String())
 		requireFits(t, l.out.String(), resultLines)
