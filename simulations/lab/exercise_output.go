@@ -111,6 +111,9 @@ func (l *Lab) briefParts(r exerciseView, colours markdown.Colours) []part {
 	}
 	advice := cmp.Or(r.wrongFile, j.Advice)
 	parts := []part{checks, beginning(essential, 3, paragraphs(advice))}
+	if r.wrongFile != "" { // it ends with a command, so it must not be shortened
+		parts = []part{checks, fixed(paragraphs(advice))}
+	}
 	for _, p := range outcome(e, j, colours) {
 		if p.rank <= evidence {
 			parts = append(parts, withoutLabel(p, j.Last().Invariant))

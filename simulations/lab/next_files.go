@@ -22,22 +22,19 @@ import (
 
 // carry copies the lock that solves the exercise of a stop to the next one, if it may, and says what it has done.
 func (l *Lab) carry(from stop, solved userlock.Files, to workshop.Exercise) (string, error) {
-	reset := commands.Make("reset", fmt.Sprint(to.Number))
 	before, err := to.ReaderFiles(l.Root)
 	if err != nil {
 		return "", err
 	}
 	err = from.exercise.Carry(l.Root, solved, to)
 	if errors.Is(err, workshop.ErrChanged) {
-		return i18n.Sprintf("Your lock was not copied, because exercise %d is no longer its starter. To get the copy, run `%s`, "+
-			"which keeps the files there under other names, and repeat this lesson with `%s`.",
-			to.Number, reset, commands.Make("next", from.lesson)), nil
-	} else if err != nil {
-		return "", i18n.Errorf("your lock cannot be copied to %s: %s", l.path(to.Folder), reasonOf(err))
+		return i18n.Sprintf("Exercise %d keeps your work, so this lock was not copied there.", to.Number), nil
+	} else if err != nil { // the course also works without the copy
+		return i18n.Sprintf("Your lock cannot be copied to `%s`: %s.", l.path(to.Folder), reasonOf(err)), nil
 	}
 	after, err := to.ReaderFiles(l.Root)
 	text := i18n.Sprintf("Your lock was copied to `%s`, where you go on building it. If you prefer the starter of exercise %d, `%s` restores it.",
-		l.path(to.Folder), to.Number, reset) + "\n\n"
+		l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))) + "\n\n"
 	for _, name := range slices.Sorted(maps.Keys(before)) {
 		file := l.path(to.Folder + "/" + name)
 		if now, exists := after[name]; !exists {
@@ -70,7 +67,8 @@ func (l *Lab) wrongFile(e workshop.Exercise) string {
 	changed, _ := exec.Command("git", args...).Output()
 	for _, file := range strings.Fields(string(changed)) {
 		if l.savedAt(file).After(l.savedAt(e.Folder + "/" + e.File())) {
-			return i18n.Sprintf("You have edited `%s`, which is not the file of the exercise. Move your change to `%s`.", l.path(file), l.editedFile(e))
+			return i18n.Sprintf("You have edited `%s`, which is not the file of the exercise. Move your change to `%s`. Then undo the edit: `%s`",
+				l.path(file), l.editedFile(e), "git restore "+l.path(file))
 		}
 	}
 	return ""

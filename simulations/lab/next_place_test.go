@@ -66,6 +66,18 @@ func TestCarryNamesTheFilesThatItChanges(t *testing.T) {
 	require.Regexp(t, `replaced: .*lock.go.\n- removed: .*unlock.lua.\n$`, text)
 }
 
+func TestFailedCarryDoesNotBlockTheCourse(t *testing.T) {
+	testlevel.Normal(t)
+	l := newLearner(t, newLab(t))
+	l.solve(1)
+	from, to := filepath.Join(l.Root, workshop.All()[0].Folder), filepath.Join(l.Root, workshop.All()[1].Folder)
+	require.NoError(t, os.WriteFile(filepath.Join(from, "added.go"), []byte("package exercise\n\n//go:embed note\nvar note string\n"), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(from, "note"), nil, 0o644))
+	require.NoError(t, os.Mkdir(filepath.Join(to, "note"), 0o755)) // unlike a read-only folder, this also stops root
+	require.Contains(t, l.next(nil), "Your lock cannot be copied")
+	require.Equal(t, "lesson 2", readBookmark(l.Root).next)
+}
+
 func TestPassLeadsToMakeNextIfThatGoesOnThere(t *testing.T) {
 	l := &Lab{Root: t.TempDir()}
 	second := workshop.All()[1]
@@ -115,7 +127,9 @@ func TestNextNoticesAnEditInTheWrongFile(t *testing.T) {
 		return l.next(exitStatus(1))
 	}
 	for _, wrong := range []string{"lock.go", "exercise/lock.go.starter"} {
-		require.Contains(t, edit(wrong), "You have edited "+l.path("stage1_setnx/"+wrong))
+		text, file := strings.Join(strings.Fields(edit(wrong)), " "), l.path("stage1_setnx/"+wrong)
+		require.Contains(t, text, "You have edited "+file)
+		require.Contains(t, text, "git restore "+file)
 		require.NotContains(t, edit("exercise/lock.go"), "You have edited")
 	}
 }

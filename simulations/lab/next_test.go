@@ -208,7 +208,7 @@ func TestNextAfterAReset(t *testing.T) {
 	require.Contains(t, l.run(nil, "reset", "2"), "make next")
 }
 
-func TestNextSaysHowToReplaceAnEarlierCopy(t *testing.T) {
+func TestGoingBackKeepsLaterWork(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	l.solve(1)
 	l.next(nil)
@@ -216,7 +216,9 @@ func TestNextSaysHowToReplaceAnEarlierCopy(t *testing.T) {
 	copied := filepath.Join(l.Root, workshop.All()[1].Folder, "added.go")
 	require.NoError(t, os.WriteFile(filepath.Join(l.Root, added), []byte("package exercise\n"), 0o644))
 	l.solve(2)
-	require.Regexp(t, `(?s)make reset2.*make next STAGE=1`, l.jump("1"))
+	text := l.jump("1")
+	require.Contains(t, text, "Exercise 2 keeps your work")
+	require.NotContains(t, text, "reset")
 	require.NoFileExists(t, copied)
 
 	l.run(nil, "reset", "2")
