@@ -35,10 +35,10 @@ func (l *Lab) hint(args arguments) error {
 	hint := hints[n-1]
 	if e.Steps != nil {
 		judged, err := l.runExercise(e, workshop.Request{})
-		if errors.Is(err, interrupted) { // after another error, the whole hint is still of use
+		if errors.Is(err, interrupted) { // after another error, the first step is still of use
 			return err
 		}
-		hint = forOpenStep(hint, e, judged)
+		hint = forOpenStep(hint, e, judged) + l.whyFirstStep(e, judged)
 	}
 	text := "## " + markdown.FoldCode(hint) + "\n"
 	if n < len(hints) {
@@ -47,16 +47,24 @@ func (l *Lab) hint(args arguments) error {
 	return l.print(text)
 }
 
-// forOpenStep returns the title of a hint and its section for the open step. It returns the whole hint if the result
-// does not show which step that is.
+// forOpenStep returns the title of a hint and its section for the open step. It returns the whole hint if all steps
+// are done.
 func forOpenStep(hint string, e workshop.Exercise, j userlock.Judged) string {
 	const heading = "\n### "
 	sections, open := strings.Split(hint, heading), stepsDone(e, j)+1
-	wasJudged := len(j.Findings) > 0 || j.Cause == cause.MissingMethod
-	if !wasJudged || failsOutsideSteps(e, j) || open >= len(sections) {
+	if open >= len(sections) {
 		return hint
 	}
 	return sections[0] + heading + sections[open]
+}
+
+// whyFirstStep returns a paragraph to follow the hint if nothing was judged, so that the open step is not known; else "".
+func (l *Lab) whyFirstStep(e workshop.Exercise, j userlock.Judged) string {
+	if len(j.Findings) > 0 || j.Cause == cause.MissingMethod {
+		return ""
+	}
+	return "\n\n" + i18n.Sprintf("This is the hint for step 1, because your lock could not be tested; `%s` shows why. "+
+		"For a later step, fix that and ask again, or read `%s`.", exerciseCommand(e), l.path(e.Folder+"/"+i18n.Text("hints.md")))
 }
 
 // progress judges every exercise, and prints a line for each.

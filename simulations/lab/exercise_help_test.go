@@ -30,13 +30,16 @@ func TestHintIsForTheOpenStep(t *testing.T) {
 	}
 	require.Equal(t, "Hint\n### one", forOpenStep(hint, e, userlock.Judged{Cause: cause.MissingMethod}))
 
-	for name, judged := range map[string]userlock.Judged{
-		"solved":           after(3),
-		"does not compile": {Compiler: "an error"},
-		"breaks the rest":  after(0, userlock.Finding{Step: "the contract", Verdict: verdict.Broken}),
-	} {
-		require.Equal(t, hint, forOpenStep(hint, e, judged), name)
-	}
+	require.Equal(t, hint, forOpenStep(hint, e, after(3)))
+
+	l := newLab(t)
+	breaksContract := after(0, userlock.Finding{Step: "the contract", Verdict: verdict.Broken})
+	require.Equal(t, "Hint\n### one", forOpenStep(hint, e, breaksContract))
+	require.Empty(t, l.whyFirstStep(e, breaksContract))
+
+	doesNotCompile := userlock.Judged{Compiler: "an error"}
+	require.Equal(t, "Hint\n### one", forOpenStep(hint, e, doesNotCompile))
+	require.Regexp(t, `step 1.*make exercise5.*hints.md`, l.whyFirstStep(e, doesNotCompile))
 }
 
 func TestEveryHintHasASectionForEachStep(t *testing.T) {
