@@ -90,8 +90,12 @@ func (l *Lab) lockRemarks(e workshop.Exercise, j userlock.Judged) (text string) 
 	}
 	if !slices.ContainsFunc(e.Orders, func(b explorer.Bounds) bool { return b.Expiries >= 0 }) {
 		stage := commands.Stage(cmp.Or(e.Answer, e.From))
-		text += i18n.Sprintf("Not tried: a lease that ends while its holder is slow. In that case the lock still breaks, "+
-			"like stage %s: `%s`. A later stage fixes this.", stage, commands.Make("explore", stage)) + "\n\n"
+		untried := i18n.Text("a lease that ends while its holder is slow")
+		if e.Race == "misdelete" { // that race has a slow holder
+			untried = i18n.Text("a pause inside Unlock, during which the lease ends")
+		}
+		text += i18n.Sprintf("Not tried: %s. In that case the lock still breaks, like stage %s: `%s`. A later stage fixes this.",
+			untried, stage, commands.Make("explore", stage)) + "\n\n"
 	}
 	for _, f := range j.Findings {
 		if f.Race != e.Race || e.Answer == "" {

@@ -137,7 +137,7 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	answer = set.ReplaceAllString(answer, "return l.client.SetNX(ctx, key(l.name), token, ttl).Result()\n}")
 	require.NoError(t, os.WriteFile(file, []byte(answer), 0o644))
 	text := lab.run(nil, "exercise", "2")
-	require.Contains(t, text, "Not tried: a lease that ends while its holder is slow.")
+	require.Contains(t, text, "Not tried: a pause inside Unlock, during which the lease ends.")
 	require.Contains(t, text, noOrphanMeans())
 	text = lab.run(nil, "compare", "2")
 	require.Contains(t, text, "as good as the answer")
