@@ -32,10 +32,11 @@ var (
 	stopsAndWaits = edit{stopTodo, "w.cancel(ErrNotHeld)\n<-w.done\n"}
 	wakesAtStop   = edit{"time.Sleep(ttl / 3)", "select {\ncase <-time.After(ttl / 3):\ncase <-w.ctx.Done():\nreturn\n}"}
 
-	thirdHintOf5 = []edit{
-		{"var unlock = ", "hint 0\nhint 4\nvar unlock = "},
-		{renewTodo, "keepAlive(w.ctx, w.cancel, l.client, l.name, token, ttl, sent)\n"},
-		{stopTodo + "\treturn nil\n", "held, end, done := w.ctx, w.cancel, w.done\nhint 3hint 5return lost\n"},
+	firstStepHintOf5 = []edit{{"var unlock = ", "hint 0\nhint 1\nvar unlock = "}, {renewTodo, "hint 2"}}
+	thirdHintOf5     = []edit{
+		{"var unlock = ", "hint 0\nhint 7\nvar unlock = "},
+		{renewTodo, "hint 2"},
+		{stopTodo + "\treturn nil\n", "hint 5hint 8"},
 	}
 )
 
@@ -58,6 +59,8 @@ var stepByStep = []answer{
 		exercise: 5, name: "a Duration as the new TTL", breaks: "the rules of step 1", advice: "nanoseconds",
 		edits: append(slices.Clone(thirdHintOf5), edit{"token, ttl.Milliseconds()", "token, ttl"}),
 	},
+	{exercise: 5, name: "the third hint for step 1", breaks: "the rules of step 2", edits: firstStepHintOf5},
+	{exercise: 5, name: "the third hint for step 2", breaks: "the rules of step 3", edits: append(slices.Clone(firstStepHintOf5), edit{stopTodo, "hint 5"})},
 	{exercise: 5, name: "the third hint of 5", edits: thirdHintOf5},
 }
 
@@ -77,6 +80,13 @@ func TestEveryStepEndsWithACheckOfItsExercise(t *testing.T) {
 		}
 		require.Subset(t, slices.Concat(list.Races, list.LastRaces), e.Earlier)
 	}
+}
+
+// An error of Unlock means that the lock still counts as held, which is false once the key is deleted.
+func TestHintOf4DoesNotReturnTheErrorOfPublish(t *testing.T) {
+	hints, err := Exercises()[3].Hints(root)
+	require.NoError(t, err)
+	require.Contains(t, hints[2], "_ = client.Publish(")
 }
 
 // The exercise does not ask for this rule, but readers copy the answer.

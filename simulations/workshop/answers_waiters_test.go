@@ -112,25 +112,17 @@ func New(`}}
 	ownFirstStep = slices.Concat(ownPolling, ignoresEndedContext, startsWatchdog, []edit{{"func New(", "hint 1\nfunc New("}})
 	ownWatchdog  = append(slices.Clone(startsWatchdog),
 		importing("errors"),
-		edit{"func New(", "var ErrLost = errors.New(\"lock: lost\")\n\nhint 4\nfunc New("},
-		edit{"\tgone, err :=", "held, end, done := l.held, l.end, l.done\nhint 3hint 5gone, err :="},
+		edit{"func New(", "var ErrLost = errors.New(\"lock: lost\")\n\nhint 7\nfunc New("},
+		edit{"\tgone, err :=", "hint 6hint 9gone, err :="},
 		edit{"err // still held", "errors.Join(err, lost)"},
 		edit{"ErrNotHeld // gone\n\t}\n\treturn nil\n", "errors.Join(ErrNotHeld, lost)\n}\nreturn lost\n"},
 	)
 	startsWatchdog = []edit{
 		{"type Lock struct {\n", "hint 0\ntype Lock struct {\nheld context.Context\nend context.CancelCauseFunc\ndone chan struct{}\n"},
 		{"id := rand.Text()", "id, sent := rand.Text(), time.Now()"},
-		{"\t\tl.id = id\n", ownFields + "token := id\nhint 2l.id, l.held, l.end, l.done = id, held, end, done\n"},
-		{"func New(", `func (l *Lock) Context() context.Context {
-	if l.held != nil {
-		return l.held
-	}
-	ctx, end := context.WithCancelCause(context.Background())
-	end(ErrNotHeld)
-	return ctx
-}
-
-func New(`},
+		{"\t\tl.id = id\n", ownFields + "token := id\nhint 3l.id = id\n"},
+		{"\tl.id = \"\"\n", "l.id, l.held = \"\", nil\n"},
+		{"func New(", "hint 4\nfunc New("},
 	}
 )
 
@@ -146,7 +138,7 @@ var carried = []answer{
 	}},
 	{exercise: 5, own: true, name: "own lock, the third hint for step 1", breaks: "the rules of step 2", edits: ownFirstStep},
 	{exercise: 5, own: true, name: "own lock, the third hint for step 2", breaks: "the rules of step 3", edits: append(slices.Clone(ownFirstStep),
-		edit{"\tgone, err :=", "end, done := l.end, l.done\nhint 3gone, err :="})},
+		edit{"\tgone, err :=", "hint 6gone, err :="})},
 	{exercise: 5, own: true, name: "own lock that polls, the third hint", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog)},
 	{exercise: 5, own: true, name: "own lock, Context with a value receiver", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog,
 		[]edit{{"func (l *Lock) Context()", "func (l Lock) Context()"}})},
