@@ -82,6 +82,20 @@ func TestEveryStepEndsWithACheckOfItsExercise(t *testing.T) {
 	}
 }
 
+func TestLeakInTheLastRulesIsReported(t *testing.T) {
+	testlevel.Long(t)
+	t.Parallel()
+	e := Exercises()[4]
+	e.Orders, e.After = nil, []string{"wait: already held"}
+	const lock = "ttl time.Duration) error {\n"
+	leak := edit{lock, lock + "if l.Context().Err() == nil {\ngo func() { select {} }()\n}\n"}
+	files := answer{exercise: 5, edits: append(slices.Clone(thirdHintOf5), leak)}.files(t)
+	judged, err := e.Run(t.Context(), root, Request{Files: files})
+	require.NoError(t, err)
+	require.Equal(t, "the rest of the contract", judged.Last().Step, judged.Compiler)
+	require.Contains(t, judged.Crash, "leaves a goroutine behind")
+}
+
 // An error of Unlock means that the lock still counts as held, which is false once the key is deleted.
 func TestHintOf4DoesNotReturnTheErrorOfPublish(t *testing.T) {
 	hints, err := Exercises()[3].Hints(root)
