@@ -27,10 +27,14 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	redisson := libraries.Find(redissonColumn)
+	if redisson.Group == "" {
+		return "", fmt.Errorf("%s has no lock %q", measured.File, redissonColumn)
+	}
 	setnx, lua := g.articleLock("setnx-expire"), g.articleLock("lua-acquire")
 	cell := func(lock locks.Subject, races []string) string { return symbols[g.worstVerdict(lock, races)] }
 	row := func(name string, races ...string) []string {
-		return []string{name, cell(setnx, races), savedCell(libraries.Find(redissonColumn), races...), cell(lua, races)}
+		return []string{name, cell(setnx, races), savedCell(redisson, races...), cell(lua, races)}
 	}
 
 	release := row(i18n.Text("Release guarantee: `misdelete`, `gc-pause` (stages 2 and 3)"), safeRelease.races...)

@@ -124,7 +124,7 @@ func TestMatrix(t *testing.T) {
 	require.ErrorContains(t, newLab(t).Run([]string{"matrix", "9"}, false), `no lock "9"`)
 }
 
-// The heads of the tables of verdicts have names that STAGE accepts.
+// The heads of the tables of verdicts begin with names that STAGE accepts.
 func TestColumnsOfTheStaircaseAreStages(t *testing.T) {
 	lockColumns := func(path, block string, skip int) []string {
 		page, err := os.ReadFile(path)
@@ -136,7 +136,8 @@ func TestColumnsOfTheStaircaseAreStages(t *testing.T) {
 	}
 	columns := append(lockColumns("../../README.md", "stage-verdicts", 3), lockColumns("../docs/races.md", "races", 3)...)
 	require.Len(t, columns, len(beyond.Columns()))
-	for i, name := range columns {
+	for i, head := range columns {
+		name, _, _ := strings.Cut(head, ". ")
 		require.Contains(t, newLab(t).run(nil, "race", "crash-before-expire", name), "crash-before-expire on "+beyond.Columns()[i].Name)
 	}
 }

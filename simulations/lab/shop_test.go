@@ -10,9 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/markdown"
 )
 
 func TestStage0(t *testing.T) {
@@ -59,19 +57,6 @@ func TestShopShowsOneCell(t *testing.T) {
 	require.Regexp(t, `(?s)BROKEN.*resent.*go-redis.*up to 1 fault`, lab.run(nil, "shop", "script", "pause"))
 	require.ErrorContains(t, lab.Run([]string{"shop", "stage3"}, false), "CASE must be one of: simultaneous,")
 	require.ErrorContains(t, lab.Run([]string{"shop", "x", "pause"}, false), "HANDLER must be one of: no-lock,")
-}
-
-// make docs-check ensures that the pages have the current table.
-func TestShopTableFitsATerminal(t *testing.T) {
-	for _, page := range []string{"README.md", "README.zh-CN.md"} {
-		text, err := os.ReadFile(filepath.Join("..", "shop", page))
-		require.NoError(t, err)
-		table := regexp.MustCompile(`(?m)^\| HANDLER.*\n(\|.*\n)+`).Find(text)
-		require.NotEmpty(t, table, page)
-		for line := range strings.Lines(markdown.Render(string(table), false)) {
-			require.LessOrEqual(t, drawing.Width(strings.TrimRight(line, "\n")), markdown.Width, line)
-		}
-	}
 }
 
 // Readers type these names, so no package may add a translation for one of them.

@@ -25,7 +25,8 @@ func saveVerdicts(root string, outputs []output) error {
 	return measured.Write(root, after)
 }
 
-// updated returns what to save about column i. It omits races that no longer exist.
+// updated returns what to save about column i. It omits races that no longer exist, and keeps the old verdict of
+// a race that could not run. So after upgrading a library, save on a machine that can run it.
 func (o output) updated(i int, old measured.Lock) measured.Lock {
 	c := o.group.columns[i]
 	lock := measured.Lock{Name: c.Name, Group: o.group.name, Renews: c.renewsLease(), Races: map[string]verdict.Verdict{}}

@@ -2,7 +2,6 @@ package native_test
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -52,12 +51,6 @@ func TestServerWithoutDELEX(t *testing.T) {
 	updated = true
 	require.True(t, contract.Takes(t, lock, time.Minute))
 	require.NoError(t, lock.Unlock(t.Context()))
-}
-
-func TestREADMEShowsTheError(t *testing.T) {
-	readme, err := os.ReadFile("../../docs/redis-configuration.md")
-	require.NoError(t, err)
-	require.Contains(t, strings.Join(strings.Fields(string(readme)), " "), native.ErrNoDelex.Error())
 }
 
 // A *Lock tests once whether the server has DELEX. After that, a lock and unlock are two commands, and

@@ -28,7 +28,7 @@ type Lock struct {
 	Races map[string]verdict.Verdict `json:"races"`
 
 	// Explored is the explorer's verdict on the promise owner-only, after this number of schedules. It is empty if the
-	// lock was not explored.
+	// lock was not explored. No page shows these two: the tests of the module peers compare them with new runs.
 	Explored  verdict.Verdict `json:"explored,omitempty"`
 	Schedules int             `json:"schedules,omitempty"`
 }
