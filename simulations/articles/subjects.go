@@ -7,6 +7,23 @@
 // seconds. Article 3 gives no values for its prefix and its sleep; here they are "lock:" and 100 ms. In
 // Java, another thread can interrupt its waiters; in Go, nothing can.
 //
+// # What the articles leave out
+//
+// In all three, a lost reply leaves a key that blocks every process until its lease ends, and a holder
+// that is paused or cut off can still write, because it does not know that it has lost the lock.
+//
+// Article 1: two processes can work as soon as the lease ends, before any DEL. The value identifies a
+// thread, so if that thread acquires the lock again after its lease, its first release deletes the new
+// lock. The release ignores the reply, so the holder does not learn that its lease had ended.
+//
+// Article 2: even after a correct comparison, the owner can change before the DEL of method 1. One SET
+// with NX and EX is atomic without a script. Redis does not undo a script that fails halfway.
+//
+// Article 3: the caller's request ID must be unique. With an unknown type of client, the release returns
+// false and leaves the lock. The timeout counts only the sleeps, and one follows the last attempt, so 1 s
+// takes 1.1 s, or 6.6 s if each command takes 500 ms. Without jitter, waiters that start together also
+// retry together.
+//
 // # In Java
 //
 // The folder java has the same locks with the clients of the articles: Spring's StringRedisTemplate for

@@ -32,7 +32,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"stage1_setnx/README.md":              "code code race code race",
 		"stage2_owner_token/README.md":        "code race code code race",
 		"stage3_lua/README.md":                "code race code code race",
-		"stage4_blocking/README.md":           "code code race code code race race race",
+		"stage4_blocking/README.md":           "code code race code code race race",
 		"stage5_renewal/README.md":            "code race code code race code code race",
 	}
 	for path, blocks := range want {

@@ -63,8 +63,8 @@ WHERE NOT EXISTS (SELECT FROM events WHERE id = 1)`
 // sell returns the HTTP status of an order. After an error, the
 // ticket may have been stored; it is safe to repeat the order.
 func sell(ctx context.Context, db *sql.DB, event, buyer int64) (int, error) {
-	// The end of ctx stops everything but the commit. A cancelled commit
-	// stops waiting for the standby, so a failover could lose its ticket.
+	// Cancelling ctx aborts the transaction, but not a COMMIT that was sent.
+	// That would stop waiting for the standby, and a failover could lose it.
 	txCtx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	detach := context.AfterFunc(ctx, cancel)
