@@ -51,7 +51,7 @@ func contestants() []contestant {
 		}
 	}
 	return append(all,
-		contestant{name: "redislock", waits: true, new: func(p *process, name string) locks.Locker {
+		contestant{name: "redislock+jitter", waits: true, new: func(p *process, name string) locks.Locker {
 			lock := peers.NewCarefulRedislock(p.clients()[0], name)
 			lock.Retry = func() redislock.RetryStrategy { return &jitteredRetry{} }
 			return lock
