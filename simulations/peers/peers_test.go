@@ -166,7 +166,7 @@ func TestReferencedLines(t *testing.T) {
 		{"github.com/bsm/redislock", "redislock.go", 222, "Token string"},
 		{"github.com/go-redsync/redsync/v4", "redsync.go", 75, "number of times"},
 		{"github.com/go-redsync/redsync/v4", "mutex.go", 49, "validity"},
-		{"github.com/go-redsync/redsync/v4", "mutex.go", 108, "defer cancel()"},
+		{"github.com/go-redsync/redsync/v4", "mutex.go", 116, "n >= m.quorum"},
 		{"github.com/go-redsync/redsync/v4", "mutex.go", 125, "m.release"},
 		{"github.com/redis/rueidis", "rueidislock/lock.go", 260, "ctx.Deadline()"},
 		{"github.com/redis/rueidis", "rueidislock/lock.go", 183, "deadline"},

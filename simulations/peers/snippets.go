@@ -14,7 +14,7 @@ import (
 )
 
 // simulations/docs/choosing-a-lock.md shows these functions for readers to copy, so they use nothing of the lab.
-// The tables of verdicts and the benchmark use the same options.
+// The tables of verdicts use the same options, except for clientOptions, which the simulator cannot apply.
 
 func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
@@ -44,11 +44,15 @@ func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	return work(held)
 }
 
+func clientOptions(address string) *redis.Options {
+	// By default, go-redis ignores deadlines while it waits for a reply.
+	return &redis.Options{Addr: address, ContextTimeoutEnabled: true}
+}
+
 func mutexOptions(ttl time.Duration) []redsync.Option {
 	return []redsync.Option{
 		redsync.WithExpiry(ttl),
 		redsync.WithTries(math.MaxInt), // the default gives up after 32
-		redsync.WithFailFast(true),     // a majority does not wait for the rest
 	}
 }
 
@@ -61,7 +65,9 @@ func withRedsync(ctx context.Context, servers *redsync.Redsync, key string,
 		return err
 	}
 	defer func() {
-		_, unlockErr := mutex.UnlockContext(context.WithoutCancel(ctx))
+		releasing, stop := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
+		defer stop()
+		_, unlockErr := mutex.UnlockContext(releasing)
 		err = errors.Join(err, unlockErr)
 	}()
 
@@ -75,7 +81,7 @@ func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 		ClientOption: rueidis.ClientOption{InitAddress: []string{address}},
 		KeyValidity:  ttl,
 		KeyMajority:  1,               // one server; the same everywhere
-		TryNextAfter: 3 * time.Second, // the limit for a reply
+		TryNextAfter: 3 * time.Second, // the timeout for a reply
 		// Without this, each renewal causes the next one at once.
 		NoLoopTracking: true,
 	}
@@ -83,8 +89,8 @@ func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 
 func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	key string, wait time.Duration, work func(context.Context) error) error {
-	// The lock ends with the context that acquires it. So ctx and the time
-	// limit may end that context only during the wait.
+	// The lock ends with the context that acquires it. So ctx and the
+	// timeout may end that context only during the wait.
 	lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end()
 	waiting, stop := context.WithTimeout(ctx, wait)

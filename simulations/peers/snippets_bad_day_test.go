@@ -5,6 +5,7 @@ package peers
 import (
 	"context"
 	"errors"
+	"os"
 	"strconv"
 	"testing"
 	"time"
@@ -30,28 +31,32 @@ var (
 	errPanic = errors.New("the panic has reached the caller")
 )
 
-// printed is a function of snippets.go. It runs on real servers with default clients, because the embedded server has
-// no client tracking.
+// printed is a function of snippets.go. It runs on real servers, because the embedded server has no client tracking.
 type printed struct {
 	name          string
 	servers       int
 	key           string
 	gaveUp, stale error // the results of a wait that ends, and of a lock that was lost
+	unanswered    error // the result of a release while the first server is silent
+	renews        bool
 	bind          func(t *testing.T, servers []*realredis.Server) withLock
 }
 
 type withLock func(ctx context.Context, wait time.Duration, work func(context.Context) error) error
 
 var printedFunctions = []printed{
-	{"redislock", 1, "order", context.DeadlineExceeded, redislock.ErrLockNotHeld, bindRedislock},
-	{"redsync", 1, "order", redsync.ErrFailed, redsync.ErrLockAlreadyExpired, bindRedsync},
-	{"redsync on 3 servers", 3, "order", redsync.ErrFailed, redsync.ErrLockAlreadyExpired, bindRedsync},
-	{"rueidislock", 1, "rueidislock:0:order", context.DeadlineExceeded, rueidislock.ErrNotLocked, bindRueidislock},
+	{"redislock", 1, "order", context.DeadlineExceeded, redislock.ErrLockNotHeld, os.ErrDeadlineExceeded, false, bindRedislock},
+	{"redsync", 1, "order", redsync.ErrFailed, redsync.ErrLockAlreadyExpired, context.DeadlineExceeded, false, bindRedsync},
+	{"redsync on 3 servers", 3, "order", redsync.ErrFailed, redsync.ErrLockAlreadyExpired, nil, false, bindRedsync},
+	// The page states the limit that withRueidislock returns nil after a failed release.
+	{"rueidislock", 1, "rueidislock:0:order", context.DeadlineExceeded, rueidislock.ErrNotLocked, nil, true, bindRueidislock},
 }
 
-func defaultClients(t *testing.T, servers []*realredis.Server) (clients []redis.UniversalClient) {
+func defaultOptions(address string) *redis.Options { return &redis.Options{Addr: address} }
+
+func connect(t *testing.T, servers []*realredis.Server, options func(address string) *redis.Options) (clients []redis.UniversalClient) {
 	for _, server := range servers {
-		client := redis.NewClient(&redis.Options{Addr: server.Addr()})
+		client := redis.NewClient(options(server.Addr()))
 		t.Cleanup(func() { _ = client.Close() })
 		require.NoError(t, client.Ping(t.Context()).Err())
 		clients = append(clients, client)
@@ -60,14 +65,17 @@ func defaultClients(t *testing.T, servers []*realredis.Server) (clients []redis.
 }
 
 func bindRedislock(t *testing.T, servers []*realredis.Server) withLock {
-	client := defaultClients(t, servers)[0]
+	// With the defaults, a release would take too long to give up on a silent server.
+	client := connect(t, servers, func(address string) *redis.Options {
+		return &redis.Options{Addr: address, ReadTimeout: dayWait * 3 / 2, MaxRetries: 1}
+	})[0]
 	return func(ctx context.Context, wait time.Duration, work func(context.Context) error) error {
 		return withRedislock(ctx, client, "order", dayTTL, wait, work)
 	}
 }
 
 func bindRedsync(t *testing.T, servers []*realredis.Server) withLock {
-	all := redsync.New(Pools(defaultClients(t, servers))...)
+	all := redsync.New(Pools(connect(t, servers, clientOptions))...)
 	return func(ctx context.Context, wait time.Duration, work func(context.Context) error) error {
 		return withRedsync(ctx, all, "order", dayTTL, wait, work)
 	}
@@ -115,26 +123,44 @@ func (d day) commands() int {
 	return n
 }
 
-// silence stops the first server for longer than a lease.
-func (d day) silence() {
-	d.first.Pause()
-	resumed := make(chan struct{})
-	time.AfterFunc(dayTTL+dayWait, func() { d.first.Continue(); close(resumed) })
-	d.t.Cleanup(func() { <-resumed })
-}
+// silence pauses the first server until the function has returned.
+func (d day) silence() { d.first.Pause() }
 
 func succeeds(day, context.Context) error { return nil }
 
-func waitsForItsContext(_ day, ctx context.Context) error {
-	<-ctx.Done()
+func outlastsTheLease(_ day, ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+	case <-time.After(dayTTL + dayWait/4):
+	}
 	return ctx.Err()
+}
+
+// losesAServer succeeds, but only after its context and its lease have ended.
+func losesAServer(d day, ctx context.Context) error {
+	d.silence()
+	select {
+	case <-ctx.Done():
+	case <-time.After(dayTTL*3/2 + dayWait):
+		d.t.Error("the work is told more than half a lease late")
+	}
+	for _, observer := range d.observers[1:] {
+		require.Eventually(d.t, func() bool { return observer.Exists(d.t.Context(), d.key).Val() == 0 }, dayTTL, dayWait/20)
+	}
+	return nil
 }
 
 // badDay returns the cases for a function. stage5_renewal/with_lock_test.go has those for WithLock.
 func badDay(p printed) []badCase {
 	silentAtFirst := badCase{name: "one server is silent", before: day.silence, want: p.gaveUp, keyMayStay: true}
+	silentLater := badCase{name: "one server falls silent during the work", work: losesAServer, want: p.unanswered, keyMayStay: true}
+	longWork := badCase{name: "the work outlasts the lease", work: outlastsTheLease, want: context.DeadlineExceeded}
 	if p.servers > 1 {
 		silentAtFirst.work, silentAtFirst.want = succeeds, nil
+		silentLater.want = p.stale
+	}
+	if p.renews {
+		silentLater.want, longWork.want = p.stale, nil
 	}
 	return []badCase{
 		{name: "the work fails", work: func(day, context.Context) error { return errWork }, want: errWork},
@@ -145,7 +171,7 @@ func badDay(p printed) []badCase {
 			require.Less(d.t, d.commands()-before, 20, "an idle holder only renews")
 			return ctx.Err()
 		}},
-		{name: "the work waits for its context", work: waitsForItsContext, want: context.DeadlineExceeded},
+		longWork,
 		{name: "the caller cancels the work", want: context.Canceled, work: func(d day, ctx context.Context) error {
 			d.cancel()
 			<-ctx.Done()
@@ -162,16 +188,11 @@ func badDay(p printed) []badCase {
 			return nil
 		}},
 		silentAtFirst,
-		{name: "one server falls silent during the work", want: errWork, keyMayStay: true, work: func(d day, ctx context.Context) error {
-			d.first.Pause()
-			defer d.first.Continue()
-			select {
-			case <-ctx.Done():
-			case <-time.After(dayTTL*3/2 + dayWait):
-				d.t.Error("the work is told more than half a lease late")
-			}
-			return errWork
+		{name: "one server falls silent before the release", want: p.unanswered, keyMayStay: true, work: func(d day, _ context.Context) error {
+			d.silence()
+			return nil
 		}},
+		silentLater,
 	}
 }
 
@@ -200,8 +221,8 @@ func (test badCase) run(t *testing.T, p printed) {
 	for range p.servers {
 		servers = append(servers, realredis.Start(t))
 	}
-	call, observers := p.bind(t, servers), defaultClients(t, servers)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*dayTTL)
+	call, observers := p.bind(t, servers), connect(t, servers, defaultOptions)
+	ctx, cancel := context.WithTimeout(t.Context(), 5*dayTTL)
 	defer cancel()
 	d := day{p, t, cancel, servers[0], observers}
 	if test.before != nil {
@@ -216,12 +237,34 @@ func (test badCase) run(t *testing.T, p printed) {
 			return test.work(d, ctx)
 		})
 	})
+	d.first.Continue()
+	require.NotErrorIs(t, ctx.Err(), context.DeadlineExceeded, "the function must return before the caller's timeout")
 	require.ErrorIs(t, err, test.want)
 	require.Equal(t, test.work != nil, worked)
 	require.True(t, test.keyMayStay || !d.held(), "the lock is released")
 
 	repeated := call(t.Context(), 5*dayTTL, func(context.Context) error { return nil })
 	require.NoError(t, repeated, "a key that stays is no longer renewed")
+}
+
+// While one server is silent, two callers can each get one of the other two. The first attempt here always ends that way.
+func TestSnippetOfRedsyncServesTwoCallersWhileAServerIsSilent(t *testing.T) {
+	testlevel.Long(t)
+	t.Parallel()
+	servers := []*realredis.Server{realredis.Start(t), realredis.Start(t), realredis.Start(t)}
+	callers := []withLock{bindRedsync(t, servers), bindRedsync(t, servers)}
+	servers[0].Pause()
+	defer servers[0].Continue()
+	require.NoError(t, connect(t, servers[1:], defaultOptions)[0].Set(t.Context(), "order", otherProcess, dayWait/5).Err())
+
+	const wait = 4 * time.Second // less than the client's read timeout
+	results := make(chan error, len(callers))
+	for _, call := range callers {
+		go func() { results <- call(t.Context(), wait, func(context.Context) error { return nil }) }()
+	}
+	for range callers {
+		require.NoError(t, <-results)
+	}
 }
 
 func recovering(f func() error) (err error) {

@@ -20,10 +20,10 @@ var aboutExplorations = i18n.Mark("The explorer checks only the promise owner-on
 // changes. The versions are redislock v0.9.4, redsync v4.18.1 and rueidislock v1.0.79.
 var goFindings = []finding{
 	{"redislock", "lost-reply", i18n.Mark("Each Obtain creates a new token, and does not recognize the key of the last one (redislock.go:60-65).")},
-	{i18n.Mark("redsync on 1 server"), "lost-reply", i18n.Mark("It releases its key after a failed attempt, but not if the wait has ended (mutex.go:121-127). Here, the wait of 950 ms ends before the read timeout of the client.")},
-	{"redislock, redsync", "resent", i18n.Mark("A resent release finds no key, and returns an error although it worked.")},
+	{i18n.Mark("redsync on 1 server"), "lost-reply", i18n.Mark("It releases its key after a failed attempt, but not if the wait has ended (mutex.go:121-127). Here, the wait of 950 ms ends before the read timeout of the client, because the simulator ignores ContextTimeoutEnabled.")},
+	{"redislock, redsync default, redsync on 1 server", "resent", i18n.Mark("A resent release finds no key, and returns an error although it worked.")},
 	{"redislock, redsync", "overrun, partition", i18n.Mark("Our functions hold without renewing: the context of the work ends before another process can acquire the lock. The work is cancelled, so dead-connection, which demands renewal, breaks.")},
-	{i18n.Mark("redsync on 3 servers"), "failover", i18n.Mark("It holds if the key has reached all three servers. WithFailFast cancels a request that is not yet sent when two have replied (mutex.go:108), so do not rely on replicas.")},
+	{i18n.Mark("redsync on 3 servers"), "failover", i18n.Mark("It holds if the key has reached all three servers. Two are enough to acquire the lock (mutex.go:116), so do not rely on replicas.")},
 	{i18n.Mark("rueidislock without tracking"), "handoff", i18n.Mark("A waiter polls once per TryNextAfter (lock.go:400-402).")},
 	{"rueidislock", "resent", i18n.Mark("A resent script does not recognize its own key (lock.go:434-437).")},
 	{"rueidislock", "partition, dead-connection", i18n.Mark("It waits for the reply to a renewal beyond the current lease, and sends no other (lock.go:182-183). Then it deletes the key before it tells the holder (lock.go:293).")},
