@@ -133,10 +133,12 @@ check-docs: lab
 	go test -vet=off $$(go list ./... | grep /exercise)
 	$(LAB) docs-check
 
-# The race detector needs a C compiler; with CGO_ENABLED=1, a missing one is an error. It runs for the packages in which goroutines meet.
+# The race detector needs a C compiler; with CGO_ENABLED=1, a missing one is an error. It runs the quick tests of the
+# packages in which goroutines meet, and three slower ones in which processes share a client or race in a select.
 has-compiler = $(filter 1,$(shell go env CGO_ENABLED))
 concurrent-packages = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/simulations/bubble% \
 	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/standin %/world
 check-race:
 	@echo '$(if $(has-compiler),go test -race -short,Without a C compiler no test runs with the race detector.)'
 	@$(if $(has-compiler),go test -race -short -vet=off $(filter $(concurrent-packages),$(PACKAGES)))
+	@$(if $(has-compiler),go test -race -vet=off -run 'ClientOfAnotherProcess|SharedClientHidesNoBug|SelectAfterAnExpiry' ./simulations/internal/appcheck)
