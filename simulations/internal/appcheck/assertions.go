@@ -36,22 +36,25 @@ func endedGoroutines() uint64 {
 
 // lookBeforeAssertions adds to a run what its probe finds.
 func (e *exploration) lookBeforeAssertions(x *execution) error {
-	kind := ending{x.ended, x.cutOff}
-	if !x.asserted || !e.hidesGoroutines && !x.inspect && e.probes[kind] >= probesPerEnding {
+	b := &x.background
+	kind := ending{b.ended, b.cutOff}
+	needsProbe := e.hidesGoroutines || x.plan.inspect || e.probes[kind] < probesPerEnding
+	if !b.asserted || !needsProbe {
 		return nil
 	}
 	if e.probes == nil {
 		e.probes = map[ending]int{}
 	}
 	e.probes[kind]++
-	probe, err := e.executeOnce(plan{steps: x.taken, followUntil: x.followUntil, inspect: x.inspect, probe: true})
-	if err != nil || probe.diverged || probe.failure != "" || len(probe.taken) != len(x.taken) {
+	probe, err := e.executeOnce(plan{steps: x.history.steps, followUntil: x.plan.followUntil, inspect: x.plan.inspect, probe: true})
+	if err != nil || probe.diverged || probe.failure != "" || len(probe.history.steps) != len(x.history.steps) {
 		return err
 	}
-	if probe.missedUntil > x.followUntil && probe.missedUntil != x.missedUntil {
+	found := probe.background.leftovers
+	if found.missedUntil > x.plan.followUntil && found.missedUntil != b.missedUntil {
 		e.hidesGoroutines = true
 	}
-	x.missedUntil, x.endsUnseen, x.cutOff, x.followedFor = probe.missedUntil, probe.endsUnseen, probe.cutOff, probe.followedFor
+	b.leftovers = found
 	return nil
 }
 
@@ -60,20 +63,20 @@ const assertedLate = "(the assertions have waited %s for a goroutine)"
 // excuseDelay lets a run pass whose assertions fail only because they have waited for goroutines, as when a key has
 // expired meanwhile: they hold without the delay, and fail after it even if the goroutines do nothing.
 func (e *exploration) excuseDelay(x *execution) error {
-	delay := x.assertedAt - x.returnedAt
-	if x.failure == "" || !x.asserted || delay == 0 {
+	delay := x.background.delay()
+	if x.failure == "" || !x.background.asserted || delay == 0 {
 		return nil
 	}
 	x.failure += i18n.Sprintf(assertedLate, trace.Seconds(delay)) + "\n"
 
-	atOnce, err := e.executeOnce(plan{steps: x.taken[:x.returnSteps]})
+	atOnce, err := e.executeOnce(plan{steps: x.history.steps[:x.background.returnSteps]})
 	if err != nil || atOnce.diverged || atOnce.failure != "" {
 		return err
 	}
 	excused, err := e.failsByWaiting(x)
 	if excused {
 		x.failure = ""
-		x.cutOffAfter(0)
+		x.background.cutOffAfter(0)
 	}
 	return err
 }
@@ -82,13 +85,13 @@ func (e *exploration) excuseDelay(x *execution) error {
 // These still wake up, and can have an effect before their step. So the assertions must fail just before that, too.
 func (e *exploration) failsByWaiting(x *execution) (bool, error) {
 	failsAfter := func(sleep, aging time.Duration) (bool, error) {
-		idle, err := e.executeOnce(plan{steps: x.taken[:x.returnSteps], control: idleFor(sleep, aging)})
+		idle, err := e.executeOnce(plan{steps: x.history.steps[:x.background.returnSteps], control: idleFor(sleep, aging)})
 		return err == nil && !idle.diverged && idle.failure != "", err
 	}
 	if e.inspects { // a goroutine can wake up unseen, so only the keys grow older
-		return failsAfter(0, x.assertedAt-x.returnedAt)
+		return failsAfter(0, x.background.delay())
 	}
-	for _, d := range x.eventsAfterReturn() {
+	for _, d := range x.background.eventsAfterReturn() {
 		fails, err := failsAfter(d, 0)
 		if err != nil {
 			return false, err
@@ -101,11 +104,11 @@ func (e *exploration) failsByWaiting(x *execution) (bool, error) {
 }
 
 // eventsAfterReturn returns how long after the last process something has happened, in order, up to the assertions.
-func (x *execution) eventsAfterReturn() []time.Duration {
-	delays := []time.Duration{x.assertedAt - x.returnedAt}
-	for _, event := range x.recorder.trace {
-		if event.At > x.returnedAt {
-			delays = append(delays, event.At-x.returnedAt)
+func (b *background) eventsAfterReturn() []time.Duration {
+	delays := []time.Duration{b.delay()}
+	for _, event := range b.x.recorder.trace {
+		if event.At > b.returnedAt {
+			delays = append(delays, event.At-b.returnedAt)
 		}
 	}
 	slices.Sort(delays)
@@ -115,8 +118,8 @@ func (x *execution) eventsAfterReturn() []time.Duration {
 // idleFor returns a plan.control that sleeps without taking a step, and then lets only the keys grow older.
 func idleFor(sleep, aging time.Duration) func(*execution) {
 	return func(x *execution) {
-		for end := x.returnedAt + sleep; x.runtime.Now() < end; {
-			x.sleep(end)
+		for end := x.background.returnedAt + sleep; x.runtime.Now() < end; {
+			x.time.sleep(end)
 		}
 		x.server.JumpClock(aging)
 	}

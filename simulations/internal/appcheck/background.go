@@ -19,18 +19,27 @@ const (
 	lookAhead   = time.Minute // in which a later step shows that a goroutine is cut off
 )
 
-// background is what an execution knows about the time after its processes.
+// background follows the goroutines that are left when the processes have ended.
 type background struct {
+	x           *execution
 	returnedAt  time.Duration // when the last process has returned
 	returnSteps int           // the steps until then
-	asserted    bool          // the run has reached its assertions
-	ended       uint64        // goroutines of the test binary that have ended during the assertions
-	followedFor time.Duration // after returnedAt, if a goroutine is cut off
-	assertedAt  time.Duration // when the assertions have begun
 	followed    int           // wake-ups
 	lastUnsent  time.Duration // when a command was last not sent
+
+	asserted   bool          // the run has reached its assertions
+	assertedAt time.Duration // when they have begun
+	ended      uint64        // goroutines of the test binary that have ended during the assertions
+
+	leftovers
+}
+
+// leftovers is what a run has missed of its goroutines.
+type leftovers struct {
 	missedUntil time.Duration // plan.followUntil for a run that misses less; 0: nothing was missed
 	endsUnseen  bool          // a goroutine has ended in FollowTime without a step
+	cutOff      bool          // a goroutine had not ended when it was no longer followed
+	followedFor time.Duration // after the last process has returned, if cutOff is set
 }
 
 // followsGoroutines reports whether time can pass between the processes and the assertions.
@@ -47,83 +56,91 @@ func (e *exploration) executeAndFollow(p plan) (*execution, error) {
 		if err := e.lookBeforeAssertions(x); err != nil {
 			return nil, err
 		}
-		if x.missedUntil <= p.followUntil || !e.bounds.followsGoroutines() {
-			if x.missedUntil > p.followUntil {
-				x.cutOffAfter(0)
+		b := &x.background
+		if b.missedUntil <= p.followUntil || !e.bounds.followsGoroutines() {
+			if b.missedUntil > p.followUntil {
+				b.cutOffAfter(0)
 			}
 			err = e.excuseDelay(x)
-			e.noteCutOff(x)
+			e.noteCutOff(b.leftovers)
 			return x, err
 		}
-		e.steps -= len(x.taken) // the next run has these steps again
-		e.inspects = e.inspects || x.endsUnseen
-		p.followUntil = x.missedUntil
+		e.steps -= len(x.history.steps) // the next run has these steps again
+		e.inspects = e.inspects || b.endsUnseen
+		p.followUntil = b.missedUntil
 	}
 }
 
-func (x *execution) cutOffAfter(d time.Duration) { x.cutOff, x.followedFor = true, d }
+func (l *leftovers) cutOffAfter(d time.Duration) { l.cutOff, l.followedFor = true, d }
 
 // noteCutOff keeps the earliest time at which a run has stopped following a goroutine.
-func (e *exploration) noteCutOff(x *execution) {
-	if x.cutOff && (!e.result.CutOff || x.followedFor < e.result.FollowedFor) {
-		e.result.CutOff, e.result.FollowedFor = true, x.followedFor
+func (e *exploration) noteCutOff(l leftovers) {
+	if l.cutOff && (!e.result.CutOff || l.followedFor < e.result.FollowedFor) {
+		e.result.CutOff, e.result.FollowedFor = true, l.followedFor
 	}
 }
 
-// followGoroutines is called when no step is left. It lets time pass if the plan says so, and reports whether there is
-// a step now.
-func (x *execution) followGoroutines() bool {
-	if x.followed == 0 {
-		x.returnedAt, x.returnSteps = x.runtime.Now(), len(x.taken)
+// follow is called when no step is left. It lets time pass if the plan says so, and reports whether there is a step now.
+func (b *background) follow() bool {
+	x := b.x
+	if b.followed == 0 {
+		b.returnedAt, b.returnSteps = x.runtime.Now(), len(x.history.steps)
 	}
-	if x.control != nil {
-		x.control(x)
+	if x.plan.control != nil {
+		x.plan.control(x)
 		return false
 	}
-	end := x.followUntil
-	if len(x.taken) < len(x.steps) {
-		end = x.returnedAt + FollowTime
+	end := x.plan.followUntil
+	if x.hasPlannedSteps() {
+		end = b.returnedAt + FollowTime
 	}
 	for x.runtime.Now() < end && !x.failed() && !x.hasStep() {
-		before := x.runtime.Now()
-		x.sleep(end)
-		x.slept += x.runtime.Now() - before
-		x.cancelOutdated(before)
+		x.time.idleUntil(end)
 	}
 	if x.hasStep() {
-		x.followed++
+		b.followed++
 	}
-	x.assertedAt = x.runtime.Now()
+	b.assertedAt = x.runtime.Now()
 	return x.hasStep()
 }
 
-func (x *execution) hasStep() bool { return slices.ContainsFunc(x.processes, (*process).canStep) }
+// delay returns how long the assertions have waited for goroutines.
+func (b *background) delay() time.Duration { return b.assertedAt - b.returnedAt }
 
-// lookForGoroutines runs after the assertions, or in their place. It sets missedUntil or cutOff.
-func (x *execution) lookForGoroutines() {
-	end := x.returnedAt + FollowTime
-	x.runtime.RunUntilBlocked()
-	remaining := x.remainingGoroutines()
-	wakeUp, wakes := x.awaitStep(end)
+func (b *background) beforeAssertions() { b.asserted, b.ended = true, endedGoroutines() }
+
+func (b *background) afterAssertions() {
+	b.x.runtime.RunUntilBlocked()
+	b.ended = endedGoroutines() - b.ended
+	b.findLeftovers()
+}
+
+// findLeftovers runs after the assertions, or in their place.
+func (b *background) findLeftovers() {
+	end := b.returnedAt + FollowTime
+	b.x.runtime.RunUntilBlocked()
+	remaining := b.remaining()
+	wakeUp, wakes := b.awaitStep(end)
 	switch {
-	case wakes && x.followed < maxFollowed && x.assertedAt < wakeUp && wakeUp <= end:
-		x.missedUntil = wakeUp
+	case wakes && b.followed < maxFollowed && b.assertedAt < wakeUp && wakeUp <= end:
+		b.missedUntil = wakeUp
 	case wakes:
-		x.cutOffAfter(x.assertedAt - x.returnedAt)
-	case x.assertedAt < x.lastUnsent && x.lastUnsent <= end:
-		x.missedUntil = x.lastUnsent
-	case remaining > 0 && x.assertedAt < end && x.remainingGoroutines() < remaining:
-		x.missedUntil, x.endsUnseen = end, true
+		b.cutOffAfter(b.delay())
+	case b.assertedAt < b.lastUnsent && b.lastUnsent <= end:
+		b.missedUntil = b.lastUnsent
+	case remaining > 0 && b.assertedAt < end && b.remaining() < remaining:
+		b.missedUntil, b.endsUnseen = end, true
 	default:
-		_, wakes = x.awaitStep(end + lookAhead)
+		_, wakes = b.awaitStep(end + lookAhead)
 		if wakes || remaining > 0 {
-			x.cutOffAfter(FollowTime)
+			b.cutOffAfter(FollowTime)
 		}
 	}
 }
 
 // awaitStep lets time pass until a goroutine has a step, but not beyond end. It returns since when it has one.
-func (x *execution) awaitStep(end time.Duration) (since time.Duration, found bool) {
+func (b *background) awaitStep(end time.Duration) (since time.Duration, found bool) {
+	x := b.x
 	for !x.hasStep() && x.runtime.Now() < end {
 		x.runtime.Sleep(end)
 	}
@@ -135,25 +152,26 @@ func (x *execution) awaitStep(end time.Duration) (since time.Duration, found boo
 	return 0, false
 }
 
-// remainingGoroutines counts the goroutines in the user's code. That is slow, so it returns 0 unless the plan asks for
-// it. The goroutines of a crashed process would count, too.
-func (x *execution) remainingGoroutines() (n int) {
-	if !x.inspect || slices.ContainsFunc(x.processes, func(p *process) bool { return p.Dead() }) {
+// remaining counts the goroutines in the user's code. That is slow, so it returns 0 unless the plan asks for it. The
+// goroutines of a crashed process would count, too.
+func (b *background) remaining() (n int) {
+	x := b.x
+	if !x.plan.inspect || x.anyProcess((*process).Dead) {
 		return 0
 	}
 	for _, g := range x.guard.Goroutines() {
-		if slices.ContainsFunc(g.Frames, frames.IsApplication) && goroutineIn(g.Text) != x.testGoroutine {
+		if slices.ContainsFunc(g.Frames, frames.IsApplication) && goroutineIn(g.Text) != x.test.goroutine {
 			n++
 		}
 	}
 	return n
 }
 
-// noteBackgroundWork is called when time has passed.
-func (x *execution) noteBackgroundWork() {
-	for _, p := range x.processes {
-		if x.bounds.Delays > 0 && !p.InCall() && p.isOnTime() {
-			x.note(fact{kind: worksInBackground, process: p.Index})
+// noteWork is called when time has passed.
+func (b *background) noteWork() {
+	for _, p := range b.x.processes {
+		if b.x.bounds.Delays > 0 && !p.InCall() && p.isOnTime() {
+			b.x.knowledge.note(fact{kind: worksInBackground, process: p.Index})
 		}
 	}
 }

@@ -52,8 +52,8 @@ func TestGoroutineIsFollowedForAShortTime(t *testing.T) {
 		}}
 		x, err := e.executeAndFollow(plan{detailed: true})
 		require.NoError(t, err)
-		require.Equal(t, []any{c.done, c.took, int(c.done) < c.rounds}, []any{done, took, x.cutOff}, name)
-		if x.cutOff { // the stated time
+		require.Equal(t, []any{c.done, c.took, int(c.done) < c.rounds}, []any{done, took, x.background.cutOff}, name)
+		if x.background.cutOff { // the stated time
 			require.LessOrEqual(t, e.result.FollowedFor, FollowTime, name)
 			require.Less(t, e.result.FollowedFor, time.Duration(done+1)*c.sleep, name)
 		}

@@ -31,7 +31,7 @@ type call struct {
 	effect      func() error
 	abort       func()
 
-	// A late effect happens at the latest when execution.slept or the number of steps reaches these.
+	// A late effect happens at the latest when timekeeper.slept or the number of steps reaches these.
 	dueTime  time.Duration
 	dueSteps int
 }
@@ -57,8 +57,9 @@ func (c *call) make(ctx context.Context) error {
 	defer token.Release()
 
 	fault, made := c.awaitTurn(ctx, token)
+	rolledBack := made && ctx.Err() != nil && p.returnsEarly(ctx, c.callers)
 	switch {
-	case !made || ctx.Err() != nil && p.returnsEarly(ctx, c.callers): // its transaction is rolled back
+	case !made || rolledBack:
 		c.record(trace.Stepped, i18n.Text(callNotMade))
 		c.abort()
 		return ctx.Err()
@@ -68,7 +69,7 @@ func (c *call) make(ctx context.Context) error {
 		return errCallFailed
 	case fault == faults.CallWithLateEffect:
 		c.record(trace.Delayed, "")
-		c.delay()
+		p.x.lateCalls.add(c)
 		return errCallFailed
 	}
 	began := time.Now()
@@ -114,38 +115,48 @@ func (c *call) takeEffect() error {
 	return err
 }
 
-// delay leaves the effect to a step "x". The processes that wait for it keep half of their time limit.
-func (c *call) delay() {
-	x := c.process.x
-	c.dueTime = x.slept + min(maxLateTime, (x.bounds.TimeLimit-x.slept)/2)
-	c.dueSteps = len(x.taken) + maxLateSteps
-	x.lateCalls = append(x.lateCalls, c)
+// lateCalls are the calls of a run that have failed, and whose effect is still to come.
+type lateCalls struct {
+	x       *execution
+	pending []*call
 }
 
-// lateCallDue reports whether the oldest late effect must be the next step.
-func (x *execution) lateCallDue() bool {
-	return len(x.lateCalls) > 0 && (x.slept >= x.lateCalls[0].dueTime || len(x.taken) >= x.lateCalls[0].dueSteps)
+// add leaves the effect of a call to a later step. The processes that wait for it keep half of their time limit.
+func (l *lateCalls) add(c *call) {
+	x := l.x
+	c.dueTime = x.time.slept + min(maxLateTime, (x.bounds.TimeLimit-x.time.slept)/2)
+	c.dueSteps = len(x.history.steps) + maxLateSteps
+	l.pending = append(l.pending, c)
 }
 
-// idleLimit returns the value of x.slept up to which time can pass without a step.
-func (x *execution) idleLimit() time.Duration {
-	if len(x.lateCalls) > 0 {
-		return x.lateCalls[0].dueTime
+// due reports whether the oldest late effect must be the next step.
+func (l *lateCalls) due() bool {
+	if len(l.pending) == 0 {
+		return false
 	}
-	return x.bounds.TimeLimit
+	oldest := l.pending[0]
+	return l.x.time.slept >= oldest.dueTime || len(l.x.history.steps) >= oldest.dueSteps
+}
+
+// idleLimit returns the value of timekeeper.slept up to which time can pass without a step.
+func (l *lateCalls) idleLimit() time.Duration {
+	if len(l.pending) > 0 {
+		return l.pending[0].dueTime
+	}
+	return l.x.bounds.TimeLimit
 }
 
 // arrive lets the nth of the late calls and late requests take effect. The calls come first.
-func (x *execution) arrive(nth int) {
-	if nth >= len(x.lateCalls) {
-		x.runtime.DeliverLate(nth - len(x.lateCalls))
+func (l *lateCalls) arrive(nth int) {
+	if nth >= len(l.pending) {
+		l.x.runtime.DeliverLate(nth - len(l.pending))
 		return
 	}
-	c := x.lateCalls[nth]
-	x.lateCalls = slices.Delete(x.lateCalls, nth, nth+1)
+	c := l.pending[nth]
+	l.pending = slices.Delete(l.pending, nth, nth+1)
 	c.process.Record(trace.Event{Kind: trace.ArrivedLate})
 	c.process.inOtherSystem(func() { _ = c.takeEffect() }) // no process receives the result
-	x.runtime.RunUntilBlocked()
+	l.x.runtime.RunUntilBlocked()
 }
 
 // Ended tells the fakes of a crash, at whichever step it happens.
@@ -172,8 +183,8 @@ func (p *process) inOtherSystem(code func()) {
 	x, done := p.x, make(chan struct{})
 	go func() {
 		defer close(done)
-		x.otherSystem.Store(new(currentGoroutine()))
-		defer x.otherSystem.Store(nil)
+		x.test.otherSystem.Store(new(currentGoroutine()))
+		defer x.test.otherSystem.Store(nil)
 		x.protect(p.Name, code)
 	}()
 	blocked := time.NewTimer(time.Nanosecond) // the clock moves only when all goroutines are blocked
@@ -187,7 +198,7 @@ func (p *process) inOtherSystem(code func()) {
 
 // isOtherSystem reports whether inOtherSystem has started the calling goroutine.
 func (x *execution) isOtherSystem() bool {
-	goroutine := x.otherSystem.Load()
+	goroutine := x.test.otherSystem.Load()
 	return goroutine != nil && *goroutine == currentGoroutine()
 }
 

@@ -33,16 +33,16 @@ func (x *execution) callerOf(ctx context.Context, owner *sim.Process) *sim.Proce
 		caller.x.refuse(i18n.Errorf(sharedClient, currentLine()))
 		return owner
 	}
-	if x.sharedAt.Load() == nil {
-		x.sharedAt.Store(new(currentLine()))
+	if x.test.sharedAt.Load() == nil {
+		x.test.sharedAt.Store(new(currentLine()))
 	}
 	return caller.Process
 }
 
 // checkSharedClient refuses a crash if processes share a client. It would close the connections of the wrong process.
 func (x *execution) checkSharedClient() {
-	line := x.sharedAt.Load()
-	if line != nil && slices.ContainsFunc(x.processes, func(p *process) bool { return p.Dead() }) {
+	line := x.test.sharedAt.Load()
+	if line != nil && x.anyProcess((*process).Dead) {
 		x.refuse(i18n.Errorf(sharedClient, *line))
 	}
 }

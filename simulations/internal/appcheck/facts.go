@@ -2,7 +2,7 @@ package appcheck
 
 import (
 	"maps"
-	"slices"
+	"sync"
 	"time"
 )
 
@@ -28,46 +28,28 @@ const (
 
 type facts map[fact]bool
 
-// replays reports whether the run belongs to no exploration. Then every step is allowed that is possible.
-func (x *execution) replays() bool { return x.known == nil }
+// knowledge is what one run knows about its program, and what it adds to that.
+type knowledge struct {
+	known facts // to the exploration; nil in a replay, which counts every fact as known
 
-func (x *execution) knows(f fact) bool { return x.replays() || x.known[f] }
+	mu    sync.Mutex
+	shown facts // by this run
+}
 
-func (x *execution) note(f fact) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	if x.shown == nil {
-		x.shown = facts{}
+func (k *knowledge) has(f fact) bool { return k.known == nil || k.known[f] }
+
+func (k *knowledge) note(f fact) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.shown == nil {
+		k.shown = facts{}
 	}
-	x.shown[f] = true
+	k.shown[f] = true
 }
 
 // learn adds the facts of a run, and reports whether one of them is new.
 func (e *exploration) learn(x *execution) bool {
 	before := len(e.known)
-	maps.Copy(e.known, x.shown)
+	maps.Copy(e.known, x.knowledge.shown)
 	return len(e.known) > before
-}
-
-// watchSetupKeys is called before the first step. Only the server knows which keys a script uses.
-func (x *execution) watchSetupKeys() {
-	x.setupKeys = x.expiringKeys()
-	if len(x.setupKeys) > 0 {
-		x.server.Observe(x.noteTouchedKeys)
-	}
-}
-
-// seeAllKeys are the commands that can depend on a key without naming it.
-var seeAllKeys = []string{"KEYS", "SCAN", "DBSIZE", "RANDOMKEY", "SORT", "SORT_RO"}
-
-func (x *execution) noteTouchedKeys(command string, args []string) {
-	if x.phase.Load() != running {
-		return
-	}
-	touches := func(key string) bool { return slices.Contains(seeAllKeys, command) || slices.Contains(args, key) }
-	for end, keys := range x.setupKeys {
-		if slices.ContainsFunc(keys, touches) {
-			x.note(fact{kind: keyIsTouched, at: end})
-		}
-	}
 }

@@ -7,9 +7,15 @@ import (
 	"redislocklab/simulations/trace"
 )
 
-// replicate takes a step. If it changes Redis and a failover is still possible, it keeps the data from before: that is
-// what a replica has that lags behind by this write.
-func (x *execution) replicate(step func()) {
+// replicas are the earlier contents of Redis, one for each write: what a replica has that lags behind by that write.
+type replicas struct {
+	x       *execution
+	lagging []*embedded.Server // the oldest first
+}
+
+// keepBefore takes a step. If it changes Redis and a failover is still possible, it keeps the data from before.
+func (r *replicas) keepBefore(step func()) {
+	x := r.x
 	if !x.mayInject(faults.KindFailover) {
 		step()
 		return
@@ -17,14 +23,14 @@ func (x *execution) replicate(step func()) {
 	replica, before := x.server.Clone().(*embedded.Server), x.server.Dump()
 	step()
 	if x.server.Dump() != before {
-		x.replicas = append(x.replicas, replica)
+		r.lagging = append(r.lagging, replica)
 	}
 }
 
 // failOver replaces the server by a replica that lacks the last writes.
-func (x *execution) failOver(lost int) {
-	x.faults++
-	x.injected = append(x.injected, faults.Failover)
+func (r *replicas) failOver(lost int) {
+	x := r.x
+	x.history.faults = append(x.history.faults, faults.Failover)
 	description := i18n.Text(lostOneWrite)
 	if lost > 1 {
 		description = i18n.Sprintf(lostWrites, lost)
@@ -32,8 +38,8 @@ func (x *execution) failOver(lost int) {
 	x.recorder.Record(nil, trace.Event{Kind: trace.FailedOver, Call: description})
 
 	primary := x.server.Miniredis
-	x.server.Miniredis = x.replicas[len(x.replicas)-lost].Miniredis
-	x.replicas = nil
+	x.server.Miniredis = r.lagging[len(r.lagging)-lost].Miniredis
+	r.lagging = nil
 	primary.Close()
 	for _, p := range x.processes {
 		p.BreakWatch()

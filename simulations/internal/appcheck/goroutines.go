@@ -14,7 +14,7 @@ import (
 // their numbers show it. That takes time, so it begins when a run has had such steps.
 func (x *execution) rank(s *sim.Step) []uint64 {
 	rank := []uint64{uint64(sim.MaxProcesses - s.Process.Index)}
-	if !x.ranked || !s.Schedulable {
+	if !x.precautions.ranked || !s.Schedulable {
 		return rank
 	}
 	var callers [64]uintptr

@@ -91,7 +91,8 @@ func (l labels) Reply(cmd redis.Cmder, value string) string {
 }
 
 func separatesWords(r rune) bool {
-	return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_+/=-", r)
+	inWord := unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("_+/=-", r)
+	return r > unicode.MaxASCII || !inWord
 }
 
 // looksRandom accepts UUIDs and random bytes in base 16, 32 or 64. It rejects numbers, and most names.
@@ -109,5 +110,6 @@ func looksRandom(word string) bool {
 		}
 	}
 	hexadecimal := strings.Trim(word, "0123456789abcdef-") == ""
-	return hexadecimal || upper >= 2 && upper+digits >= 5
+	encoded := upper >= 2 && upper+digits >= 5
+	return hexadecimal || encoded
 }

@@ -57,7 +57,7 @@ func (e *exploration) findMapOrder(x *execution) error {
 		return nil
 	}
 	for range min(orderProbes, orderProbeSteps/len(visits)) {
-		again, err := e.executeOnce(plan{steps: x.taken})
+		again, err := e.executeOnce(plan{steps: x.history.steps})
 		if err != nil {
 			return err
 		}

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/schedule"
-	"redislocklab/simulations/internal/search"
 )
 
 // Most bugs need few preemptions, and each further one multiplies the number of runs. So the search postpones every
@@ -12,20 +11,6 @@ import (
 
 // requiredPreemptions is how far an exploration must get if its bounds set no limit.
 const requiredPreemptions = 2
-
-// deferPreemptions marks the choices that are preemptions.
-func (x *execution) deferPreemptions(choices []search.Choice) {
-	for i, c := range choices {
-		for _, p := range x.processes {
-			if c.Step[:1] == p.Name {
-				_, nth, _ := schedule.ParseStep(c.Step)
-				if x.preempts(p, nth) {
-					choices[i].Deferred = 1
-				}
-			}
-		}
-	}
-}
 
 // Covers reports whether an exploration has tried all the runs that its bounds require.
 func (r Result) Covers(bounds Bounds) bool {
@@ -54,8 +39,8 @@ func (e *exploration) needsFewerPauses() bool {
 	return exceeds && e.simplest == nil && e.hadOptionalPause && !e.result.FewerPauses && b.MaxPause == NoMaxPause
 }
 
-func (x *execution) hasOptionalPause() bool {
-	return x.delays > 0 || strings.ContainsAny(x.schedule(), schedule.Deadline+schedule.Hold)
+func (h *history) hasOptionalPause() bool {
+	return h.delays > 0 || strings.ContainsAny(h.schedule(), schedule.Deadline+schedule.Hold)
 }
 
 // simplifyingWork returns for how many steps a simpler failure is searched after the first one. Without a limit on

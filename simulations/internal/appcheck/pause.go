@@ -10,10 +10,13 @@ import (
 	"redislocklab/simulations/trace"
 )
 
-// A pause holds back every process that has a step. Those that sleep wake up in time. There are two kinds: "t" and "d"
-// wait until a TTL or a deadline ends, and "w" waits until another process wakes up. While only paused processes have
-// a step, "w" prolongs their pause, and is no new one. Otherwise, the shortest sleep of the next holder of a lock would
-// let the previous holder finish first.
+// A pause holds back every process that has a step. Those that sleep wake up in time. There are two kinds:
+//
+//   - An expiry lasts until a TTL or a deadline ends.
+//   - A delay lasts until another process wakes up.
+//
+// While only paused processes have a step, waiting for a wake-up prolongs their pause, and is no new one. Otherwise, the
+// shortest sleep of the next holder of a lock would let the previous holder finish first.
 
 // Pause is a time in which a process could take a step, and does not.
 type Pause struct {
@@ -33,15 +36,15 @@ const (
 	bothKinds = 2
 )
 
-// pausing is what an execution knows about its pauses.
-type pausing struct {
-	delays    int           // pauses that have begun with "w"
-	long      bool          // the last pause has begun with "t", "d" or "p"
-	longUntil time.Duration // how long "w" can prolong that pause without MaxPause, if no TTL or deadline ends later
-	holding
-	outlasting
-	deadlines []deadline
-	setupKeys map[time.Duration][]string // expiringKeys before the first step
+// pauser offers the pauses of a run, and carries them out.
+type pauser struct {
+	x     *execution
+	all   []Pause // in the order in which they began
+	waits int     // how often a pause has waited for a wake-up
+
+	isExpiry     bool          // the last pause has begun as an expiry, and not as a delay
+	prolongUntil time.Duration // the latest end of that expiry without MaxPause, unless a TTL or a deadline ends later
+	hold         hold
 }
 
 // preemptionsOf returns what a new pause adds to the preemptions of a run, which has had so many pauses of the same
@@ -53,9 +56,23 @@ func preemptionsOf(same, other int) int {
 	return 0
 }
 
-// pauseChoice returns the step that begins a pause, unless the run has too many preemptions for it.
-func (x *execution) pauseChoice(step string, preemptions int) []search.Choice {
-	if x.preemptions+preemptions > x.bounds.Preemptions {
+// preemptionsOfExpiry returns what an expiry adds to the preemptions of the run.
+func (ps *pauser) preemptionsOfExpiry() int {
+	n := preemptionsOf(ps.x.history.expiries, ps.x.history.delays)
+	if ps.x.polling.amidPolls { // each further poll repeats all expiries
+		n++
+	}
+	return n
+}
+
+// preemptionsOfDelay returns what a delay adds to the preemptions of the run.
+func (ps *pauser) preemptionsOfDelay() int {
+	return preemptionsOf(ps.x.history.delays, ps.x.history.expiries)
+}
+
+// offer returns the step that begins a pause, unless the run has too many preemptions for it.
+func (ps *pauser) offer(step string, preemptions int) []search.Choice {
+	if ps.x.history.preemptions+preemptions > ps.x.bounds.Preemptions {
 		return nil
 	}
 	c := choice(step, expiryCost)
@@ -64,171 +81,180 @@ func (x *execution) pauseChoice(step string, preemptions int) []search.Choice {
 }
 
 // expiryChoices returns the pauses until a TTL or a deadline ends.
-func (x *execution) expiryChoices() (choices []search.Choice) {
-	if x.expiries >= x.bounds.Expiries || x.holds() {
+func (ps *pauser) expiryChoices() (choices []search.Choice) {
+	x := ps.x
+	if x.history.expiries >= x.bounds.Expiries || ps.hold.isOn() {
 		return nil
 	}
-	limit := x.pauseLimit(x.bounds.MaxPause)
+	limit := ps.limit(x.bounds.MaxPause)
 	if x.replays() {
 		limit = NoMaxPause
 	}
-	preemptions := x.preemptionsOfExpiry()
-	all, thatMatter := x.expiryTimes()
+	preemptions := ps.preemptionsOfExpiry()
+	all, thatMatter := x.time.expiryTimes()
 	for nth, end := range all {
 		if end <= limit && slices.Contains(thatMatter, end) {
-			choices = append(choices, x.pauseChoice(schedule.Step(schedule.Tick, nth), preemptions)...)
+			choices = append(choices, ps.offer(schedule.Step(schedule.Tick, nth), preemptions)...)
 		}
 	}
-	for nth, end := range x.deadlineTimes() {
-		if end <= limit && !x.bounds.ignoresDeadlines && (x.replays() || !slices.Contains(thatMatter, end)) {
-			choices = append(choices, x.pauseChoice(schedule.Step(schedule.Deadline, nth), preemptions)...)
+	for nth, end := range x.time.deadlineTimes() {
+		repeatsTTL := !x.replays() && slices.Contains(thatMatter, end)
+		if end <= limit && !x.bounds.ignoresDeadlines && !repeatsTTL {
+			choices = append(choices, ps.offer(schedule.Step(schedule.Deadline, nth), preemptions)...)
 		}
 	}
-	return append(choices, x.holdChoices(thatMatter)...)
+	return append(choices, ps.holdChoices(thatMatter)...)
 }
 
-// preemptionsOfExpiry returns what a pause until a TTL or a deadline ends adds to the preemptions of the run.
-func (x *execution) preemptionsOfExpiry() int {
-	n := preemptionsOf(x.expiries, x.delays)
-	if x.amidPolls { // each further poll repeats all expiries
-		n++
-	}
-	return n
-}
-
-// waitChoices returns the step "w", if it is possible.
-func (x *execution) waitChoices() []search.Choice {
-	maySleep := func(p *process) bool {
-		return p.sleeps() || !p.Dead() && !p.canStep() && x.knows(fact{kind: worksInBackground, process: p.Index})
-	}
+// waitChoices returns the step that waits for a wake-up, if that can begin a delay or prolong a pause.
+func (ps *pauser) waitChoices() []search.Choice {
+	x := ps.x
 	switch {
-	case x.holds() || !slices.ContainsFunc(x.processes, maySleep):
-	case x.inPause():
-		if x.mayProlong() {
+	case ps.hold.isOn() || !x.anyProcess((*process).mayWakeUp):
+	case ps.inPause():
+		if x.polling.allowsWakeUp(ps.mayOutlastPolls()) {
 			return []search.Choice{choice(schedule.Wait, 0)}
 		}
-		x.skipsWakeUps = true
-	case x.delays < x.bounds.Delays:
-		return x.pauseChoice(schedule.Wait, preemptionsOf(x.delays, x.expiries))
+	case x.history.delays < x.bounds.Delays:
+		return ps.offer(schedule.Wait, ps.preemptionsOfDelay())
 	}
 	return nil
+}
+
+// mayOutlastPolls reports whether the pause can go on while others poll. An expiry does that only with MaxPause.
+func (ps *pauser) mayOutlastPolls() bool {
+	x := ps.x
+	pollingHasEnded := x.polling.progressed && x.bounds.Delays > 0
+	return !ps.isExpiry || x.bounds.MaxPause != NoMaxPause || x.replays() || pollingHasEnded
 }
 
 func (p *process) sleeps() bool   { return !p.Dead() && p.InCall() && !p.canStep() }
 func (p *process) isOnTime() bool { return p.canStep() && !p.delayed }
 func (p *process) isPaused() bool { return p.canStep() && p.delayed }
 
-// inPause reports whether only paused processes have a step.
-func (x *execution) inPause() bool {
-	return slices.ContainsFunc(x.processes, (*process).isPaused) && !slices.ContainsFunc(x.processes, (*process).isOnTime)
+// mayWakeUp is sleeps, and also counts the goroutines that a process has left behind.
+func (p *process) mayWakeUp() bool {
+	isIdle := !p.Dead() && !p.canStep()
+	return isIdle && (p.InCall() || p.x.knowledge.has(fact{kind: worksInBackground, process: p.Index}))
 }
 
-// pauseLimit returns the time at which one of the pending steps has waited for d.
-func (x *execution) pauseLimit(d time.Duration) time.Duration {
-	since := x.runtime.Now()
-	for _, step := range x.runtime.PendingSteps() {
+// inPause reports whether only paused processes have a step.
+func (ps *pauser) inPause() bool {
+	return ps.x.anyProcess((*process).isPaused) && !ps.x.anyProcess((*process).isOnTime)
+}
+
+// limit returns the time at which one of the pending steps has waited for d.
+func (ps *pauser) limit(d time.Duration) time.Duration {
+	since := ps.x.runtime.Now()
+	for _, step := range ps.x.runtime.PendingSteps() {
 		since = min(since, step.Since)
 	}
 	return since + min(d, NoMaxPause-since)
 }
 
 // pauseUntil holds back all steps until a TTL or a deadline has ended.
-func (x *execution) pauseUntil(end time.Duration) { x.pauseAllUntil(x.beginExpiry(end)) }
+func (ps *pauser) pauseUntil(end time.Duration) { ps.pauseAllUntil(ps.beginExpiry(end)) }
 
 // beginExpiry counts a pause until a TTL or a deadline ends, and returns when the pause ends.
-func (x *execution) beginExpiry(end time.Duration) time.Duration {
-	x.preemptions += x.preemptionsOfExpiry()
-	x.expiries++
-	x.long, x.wakeUpsIn, x.amidPolls = true, 0, false
-	x.longUntil = end + max(shortPause, min(end-x.runtime.Now(), longestWait))
-	limit := x.pauseLimit(x.bounds.MaxPause)
+func (ps *pauser) beginExpiry(end time.Duration) time.Duration {
+	x := ps.x
+	x.history.preemptions += ps.preemptionsOfExpiry()
+	x.history.expiries++
+	x.polling.beginExpiry()
+	ps.isExpiry = true
+	ps.prolongUntil = end + max(shortPause, min(end-x.runtime.Now(), longestWait))
+	limit := ps.limit(x.bounds.MaxPause)
 	if limit < end { // in a replay
 		limit = NoMaxPause
 	}
 	return min(end+time.Millisecond, limit) // a real server still has the key in its last millisecond
 }
 
-func (x *execution) pauseAllUntil(end time.Duration) {
+func (ps *pauser) pauseAllUntil(end time.Duration) {
+	x := ps.x
 	began := x.runtime.Now()
 	for x.runtime.Now() < end {
-		x.beginPauses()
-		x.sleepInPause(end)
+		ps.pauseProcesses()
+		ps.sleep(end)
 	}
-	x.cancelOutdated(began)
+	x.time.cancelOutdated(began)
 	for _, p := range x.processes {
 		p.delayed = p.canStep() // also if it has woken up at the last moment
 	}
 }
 
 // pauseUntilWakeUp holds back the pending steps until another process has a step, or has ended.
-func (x *execution) pauseUntilWakeUp() {
-	x.prolonged++
-	if !x.inPause() {
-		x.preemptions += preemptionsOf(x.delays, x.expiries)
-		x.delays++
-		x.long, x.wakeUpsIn = false, 0
+func (ps *pauser) pauseUntilWakeUp() {
+	x := ps.x
+	ps.waits++
+	if !ps.inPause() {
+		x.history.preemptions += ps.preemptionsOfDelay()
+		x.history.delays++
+		x.polling.restartCount()
+		ps.isExpiry = false
 	}
-	x.wakeUpsIn++
-	x.amidPolls = x.amidPolls || !x.long && !x.progressed && x.wakeUpsIn > 1
-	x.beginPauses()
-	began, unfinished, end := x.runtime.Now(), len(x.unfinished()), x.wakeUpLimit()
-	for !slices.ContainsFunc(x.processes, (*process).isOnTime) && len(x.unfinished()) == unfinished {
+	x.polling.awaitWakeUp(ps.isExpiry)
+	ps.pauseProcesses()
+	began, unfinished, end := x.runtime.Now(), len(x.unfinished()), ps.wakeUpLimit()
+	for !x.anyProcess((*process).isOnTime) && len(x.unfinished()) == unfinished {
 		if x.runtime.Now() >= end { // the others sleep longer, or wait for a paused process
 			x.redundant = true
 			return
 		}
-		x.sleepInPause(end)
+		ps.sleep(end)
 	}
-	x.cancelOutdated(began)
-	x.progressed = len(x.unfinished()) < unfinished
-	x.noteEndOfPolls()
+	x.time.cancelOutdated(began)
+	x.polling.noteWakeUp(len(x.unfinished()) < unfinished)
 }
 
-// wakeUpLimit returns until when "w" can wait.
-func (x *execution) wakeUpLimit() time.Duration {
+// wakeUpLimit returns until when a pause can wait for a wake-up.
+func (ps *pauser) wakeUpLimit() time.Duration {
+	x := ps.x
 	end := x.runtime.Now() + min(x.bounds.TimeLimit, longestWait)
+	_, expiries := x.time.expiryTimes()
 	switch {
 	case x.replays():
 		return end
-	case x.long && x.bounds.MaxPause == NoMaxPause:
-		_, expiries := x.expiryTimes()
-		return min(end, slices.Max(slices.Concat(expiries, x.deadlineTimes(), []time.Duration{x.longUntil})))
-	case x.long:
-		return min(end, x.pauseLimit(x.bounds.MaxPause))
+	case ps.isExpiry && x.bounds.MaxPause == NoMaxPause:
+		return min(end, slices.Max(slices.Concat(expiries, x.time.deadlineTimes(), []time.Duration{ps.prolongUntil})))
+	case ps.isExpiry:
+		return min(end, ps.limit(x.bounds.MaxPause))
 	}
-	if _, expiries := x.expiryTimes(); len(expiries) > 0 { // a longer pause begins with "t"
+	if len(expiries) > 0 { // a longer pause is an expiry
 		end = min(end, expiries[0]-time.Millisecond)
 	}
 	if x.bounds.MaxPause == NoMaxPause {
-		return min(end, x.pauseLimit(shortPause))
+		return min(end, ps.limit(shortPause))
 	}
-	return min(end, x.pauseLimit(x.bounds.MaxPause))
+	return min(end, ps.limit(x.bounds.MaxPause))
 }
 
-// openPause is the pause of a process that has not taken a step since: its indexes in execution.pauses and in the trace.
+// openPause is the pause of a process that has not taken a step since: its indexes in pauser.all and in the trace.
 type openPause struct{ nth, event int }
 
-// beginPauses pauses each process that has a step, and adds that to the trace.
-func (x *execution) beginPauses() {
-	for _, p := range x.processes {
+// pauseProcesses pauses each process that has a step, and adds that to the trace.
+func (ps *pauser) pauseProcesses() {
+	recorder := ps.x.recorder
+	for _, p := range ps.x.processes {
 		if !p.isPaused() {
 			p.pause = nil
 		}
 		p.delayed = p.canStep()
 		if p.delayed && p.pause == nil {
-			p.pause = &openPause{len(x.pauses), len(x.recorder.trace)}
-			x.pauses = append(x.pauses, Pause{Process: p.Name, AtStart: !p.Began()})
-			x.recorder.Record(p.Process, trace.Event{Kind: trace.Stopped})
+			p.pause = &openPause{len(ps.all), len(recorder.trace)}
+			ps.all = append(ps.all, Pause{Process: p.Name, AtStart: !p.Began()})
+			recorder.Record(p.Process, trace.Event{Kind: trace.Stopped})
 		}
 	}
 }
 
-// sleepInPause is sleep, and adds its time to the pauses.
-func (x *execution) sleepInPause(then time.Duration) {
-	x.sleep(then)
+// sleep is timekeeper.sleep, and adds its time to the pauses.
+func (ps *pauser) sleep(then time.Duration) {
+	x := ps.x
+	x.time.sleep(then)
 	for _, p := range x.processes {
 		if p.pause != nil {
-			pause, event := &x.pauses[p.pause.nth], &x.recorder.trace[p.pause.event]
+			pause, event := &ps.all[p.pause.nth], &x.recorder.trace[p.pause.event]
 			event.Lasts = x.runtime.Now() - event.At
 			pause.Length = event.Lasts
 		}

@@ -30,8 +30,8 @@ func (r *recorder) Record(p *sim.Process, e trace.Event) { r.RecordEarlier(r.x.r
 
 func (r *recorder) Executed(p *sim.Process, e trace.Event) {
 	r.Record(p, e)
-	if r.x.afterCommand != nil && r.x.phase.Load() == running {
-		r.x.afterCommand(p.Name, e.Command, r.x.server)
+	if r.x.test.afterCommand != nil && r.x.phase.Load() == running {
+		r.x.test.afterCommand(p.Name, e.Command, r.x.server)
 	}
 }
 
@@ -39,7 +39,7 @@ func (r *recorder) ExecutedLate(p *sim.Process, e trace.Event) { r.Executed(p, e
 
 func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
 	if e.Kind == trace.NotSent {
-		r.x.lastUnsent = at
+		r.x.background.lastUnsent = at
 	}
 	if r.x.phase.Load() != running {
 		return
@@ -53,7 +53,7 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 	}
 	if e.Callers != nil && e.Kind != trace.NotSent { // a select may decide at random whether the code tries to send
 		r.lines = mix(r.lines, *e.Callers)
-		if r.x.detailed && e.Kind != trace.Sent && len(r.trace) < maxDetailed {
+		if r.x.plan.detailed && e.Kind != trace.Sent && len(r.trace) < maxDetailed {
 			e.Source = r.x.processes[p.Index].callOfLibrary(stacktrace.Callers(e.Callers[:]))
 		}
 	}

@@ -21,16 +21,18 @@ import (
 
 // A step can go in other ways without any fault. Package schedule lists these variants.
 
-// variantsOf returns the variants of a step with this name.
-func (x *execution) variantsOf(p *process, step *sim.Step, name string) (choices []search.Choice) {
+// variants returns the variants of a step with this name.
+func (p *process) variants(step *sim.Step, name string) (choices []search.Choice) {
+	x := p.x
 	// The client looks at the context just before it sends. The plain step is the case that it had done so in time.
 	if contextError(step) != nil {
 		choices = append(choices, choice(name+schedule.Unsent, 0))
 	}
-	if x.knows(fact{kind: subscribesAfter, process: p.Index, point: pointOf(step)}) {
+	if x.knowledge.has(fact{kind: subscribesAfter, process: p.Index, point: pointOf(step)}) {
 		choices = append(choices, choice(name+schedule.BeforeSubscribe, 0))
 	}
-	if !p.Began() && x.expiries < x.bounds.Expiries && preemptionsOf(x.expiries, x.delays) == 0 && x.knows(fact{kind: beginsWithDeadline, process: p.Index}) {
+	mayExpire := x.history.expiries < x.bounds.Expiries && preemptionsOf(x.history.expiries, x.history.delays) == 0
+	if !p.Began() && mayExpire && x.knowledge.has(fact{kind: beginsWithDeadline, process: p.Index}) {
 		choices = append(choices, choice(name+schedule.OnlyBegin, expiryCost))
 	}
 	return choices
@@ -38,7 +40,8 @@ func (x *execution) variantsOf(p *process, step *sim.Step, name string) (choices
 
 // contextError returns why the context of a command or a Call has ended; nil: it has not, or this is another step.
 func contextError(step *sim.Step) error {
-	if step.Context == nil || !step.IsCommand && !step.IsCall {
+	checksContext := step.IsCommand || step.IsCall
+	if step.Context == nil || !checksContext {
 		return nil
 	}
 	return step.Context.Err()
@@ -52,15 +55,8 @@ func (p *process) explainLateStep(step *sim.Step, fault faults.ID) {
 }
 
 // onlyBegun reports whether the last step has left a process before its first step, so that a pause can follow.
-func (x *execution) onlyBegun() bool {
-	return len(x.taken) > 0 && strings.HasSuffix(x.taken[len(x.taken)-1], schedule.OnlyBegin)
-}
-
-// noteFirstStep is called when a process has begun, and has one step, which it takes at once.
-func (x *execution) noteFirstStep(step *sim.Step) {
-	if _, has := x.deadlineOf(step); has && x.bounds.Expiries > 0 {
-		x.note(fact{kind: beginsWithDeadline, process: step.Process.Index})
-	}
+func (h *history) onlyBegun() bool {
+	return len(h.steps) > 0 && strings.HasSuffix(h.steps[len(h.steps)-1], schedule.OnlyBegin)
 }
 
 // pointOf tells steps apart without their values, which can differ in each run.
@@ -75,7 +71,7 @@ const subscribePoint = "subscribe"
 
 // stopsInVain reports whether the nth step of a process shows that its BeforeSubscribe has made no difference: it has
 // not subscribed, or nothing has happened before it does.
-func (x *execution) stopsInVain(p *process, nth int) bool {
+func (p *process) stopsInVain(nth int) bool {
 	last := p.lastStep.Load()
 	if last == nil || !last.beforeSubscribe || p.Paused() {
 		return false
@@ -83,7 +79,7 @@ func (x *execution) stopsInVain(p *process, nth int) bool {
 	if !last.subscribed.Load() {
 		return true
 	}
-	return x.last == p && p.SchedulableSteps()[nth].Point == subscribePoint
+	return p.x.history.last == p && p.SchedulableSteps()[nth].Point == subscribePoint
 }
 
 // lastStep is what a process has done last.
@@ -121,10 +117,11 @@ func inSubscribe() bool {
 
 func (p *process) beforeSubscribe() {
 	last := p.lastStep.Load()
-	if last == nil || p.x.bounds.TrustsSubscriptions && !p.x.replays() { // before the first step, it can begin later instead
+	trusted := p.x.bounds.TrustsSubscriptions && !p.x.replays()
+	if last == nil || trusted { // before the first step, it can begin later instead
 		return
 	}
-	p.x.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})
+	p.x.knowledge.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})
 	if last.beforeSubscribe {
 		last.subscribed.Store(true)
 		token := p.NewRunToken()
@@ -134,8 +131,8 @@ func (p *process) beforeSubscribe() {
 }
 
 // rareSteps counts the variants and the pauses until a deadline, which an example of a run should not need to explain.
-func (x *execution) rareSteps() (n int) {
-	for _, step := range x.taken {
+func (h *history) rareSteps() (n int) {
+	for _, step := range h.steps {
 		if strings.ContainsAny(step, schedule.Unsent+schedule.BeforeSubscribe+schedule.OnlyBegin+schedule.Deadline+schedule.Hold) {
 			n++
 		}

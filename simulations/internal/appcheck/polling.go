@@ -1,0 +1,175 @@
+package appcheck
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/trace"
+)
+
+// A process can wake up any number of times. A pause can end at each of its first wake-ups. After these, it does not
+// end while the process only polls: it repeats its steps, and they have the same outcome as before.
+const (
+	singleWakeUps = 10
+	maxWakeUps    = 200
+)
+
+// pollTracker follows the wake-ups of the other processes during the last pause, and decides at which it can end.
+type pollTracker struct {
+	x          *execution
+	wakeUps    int  // since the pause has begun
+	progressed bool // since the last of them, a process has ended, or has taken a step that is no poll
+	amidPolls  bool // a delay was prolonged after a poll, and the polling has not ended in it
+	skipped    bool // the run lacks a choice because of singleWakeUps or maxWakeUps
+}
+
+func (pl *pollTracker) restartCount() { pl.wakeUps = 0 }
+
+func (pl *pollTracker) beginExpiry() { pl.wakeUps, pl.amidPolls = 0, false }
+
+// awaitWakeUp is called before a pause waits for a wake-up.
+func (pl *pollTracker) awaitWakeUp(inExpiry bool) {
+	pl.wakeUps++
+	onlyPolled := pl.wakeUps > 1 && !pl.progressed
+	if onlyPolled && !inExpiry {
+		pl.amidPolls = true
+	}
+}
+
+// noteWakeUp is called when another process has a step, or has ended.
+func (pl *pollTracker) noteWakeUp(hasEnded bool) {
+	pl.progressed = hasEnded
+	pl.noteEndOfPolls()
+}
+
+func (pl *pollTracker) noteWakeUpInHold() { pl.wakeUps, pl.progressed = pl.wakeUps+1, false }
+
+// noteOutcome is called after a step, whose events begin at that index of the trace.
+func (pl *pollTracker) noteOutcome(p *process, name string, from int) {
+	all := pl.x.recorder.trace
+	step := p.polls.setOutcome(name, outcomeOf(p.Name, all[min(from, len(all)):]))
+	wasPoll := step.repeats && step.instants > 2 && p.InCall()
+	if !wasPoll {
+		pl.progressed = true
+	}
+	pl.noteEndOfPolls()
+}
+
+// noteEndOfPolls is called after a step or a wake-up.
+func (pl *pollTracker) noteEndOfPolls() {
+	goesOn := func(p *process) bool { return p.isOnTime() && !p.isPolling() }
+	if pl.amidPolls && pl.x.anyProcess((*process).isPaused) {
+		pl.amidPolls = !pl.progressed && !pl.x.anyProcess(goesOn)
+	}
+}
+
+// allowsWakeUp reports whether a pause can last for another wake-up, and notes if it cannot.
+func (pl *pollTracker) allowsWakeUp(mayOutlastPolls bool) bool {
+	if pl.wakeUps < singleWakeUps {
+		return true
+	}
+	allowed := mayOutlastPolls && pl.wakeUps < maxWakeUps && pl.x.anyProcess((*process).sleeps)
+	pl.skipped = pl.skipped || !allowed
+	return allowed
+}
+
+// allowsWakeUpInHold is allowsWakeUp for a hold, which outlasts no polls.
+func (pl *pollTracker) allowsWakeUpInHold() bool {
+	onlyPolls := pl.wakeUps >= singleWakeUps && !pl.progressed
+	allowed := !onlyPolls && pl.wakeUps < maxWakeUps
+	pl.skipped = pl.skipped || !allowed
+	return allowed
+}
+
+// onlyStep returns the only next step if a pause outlasts the polling of other processes; otherwise "".
+func (pl *pollTracker) onlyStep() string {
+	x := pl.x
+	if pl.wakeUps <= singleWakeUps || pl.wakeUps >= maxWakeUps || pl.progressed {
+		return ""
+	}
+	next := slices.IndexFunc(x.processes, (*process).isOnTime)
+	switch {
+	case x.pauses.inPause() && x.anyProcess((*process).sleeps):
+		pl.skipped = true
+		return schedule.Wait
+	case next >= 0 && x.processes[next].pollsInVain() && x.anyProcess((*process).isPaused):
+		return x.processes[next].Name
+	}
+	return ""
+}
+
+// polls has the steps that a process has taken, by their pollName.
+type polls map[string]poll
+
+// poll counts the instants at which a process has taken the same step.
+type poll struct {
+	instants int
+	last     time.Duration
+	outcome  fingerprint // of the last time
+	repeats  bool        // the time before had the same outcome
+}
+
+// pollName omits the values of a command, which can differ in each attempt.
+func pollName(step *sim.Step) string {
+	if step.IsCommand {
+		return step.Point + step.FirstArg
+	}
+	return step.SortKey
+}
+
+// count is called before a step, and returns its pollName.
+func (ps polls) count(step *sim.Step) string {
+	name := pollName(step)
+	if before := ps[name]; before.instants == 0 || before.last != step.Since {
+		before.instants, before.last = before.instants+1, step.Since
+		ps[name] = before
+	}
+	return name
+}
+
+func (ps polls) setOutcome(name string, outcome fingerprint) poll {
+	step := ps[name]
+	step.outcome, step.repeats = outcome, step.outcome == outcome
+	ps[name] = step
+	return step
+}
+
+// outcomeOf returns the fingerprint of what a process has sent and received in these events.
+func outcomeOf(process string, events trace.Trace) (outcome fingerprint) {
+	for _, e := range events {
+		if e.Actor == process && (e.Kind == trace.Carried || e.Kind == trace.Stepped) {
+			outcome = mixCommand(outcome, e.Command)
+		}
+	}
+	return outcome
+}
+
+// mixCommand adds the reply and the arguments, except those of an attempt to lock, which can have a new token each time.
+func mixCommand(f fingerprint, c trace.Command) fingerprint {
+	f = mix(f, c.Reply)
+	isNX := func(arg string) bool { return strings.EqualFold(arg, "nx") }
+	if strings.HasPrefix(c.Name, "eval") || strings.HasSuffix(c.Name, "nx") || slices.ContainsFunc(c.Args, isNX) {
+		return f
+	}
+	for _, arg := range c.Args {
+		f = mix(f, arg)
+	}
+	for _, inner := range c.Transaction {
+		f = mixCommand(f, inner)
+	}
+	return f
+}
+
+// isPolling reports whether the process has taken its next step at two instants before.
+func (p *process) isPolling() bool {
+	steps := p.SchedulableSteps()
+	return len(steps) > 0 && p.polls[pollName(steps[0])].instants >= 2
+}
+
+// pollsInVain is isPolling, if the step has had the same outcome the last two times.
+func (p *process) pollsInVain() bool {
+	return p.isPolling() && p.polls[pollName(p.SchedulableSteps()[0])].repeats
+}
