@@ -17,12 +17,6 @@ import (
 // errCallFailed is the same for all faults, because a caller cannot tell them apart.
 var errCallFailed = fmt.Errorf("the call has no reply: %w", os.ErrDeadlineExceeded)
 
-// A late effect cannot stay away for ever, because processes may wait or poll for it.
-const (
-	maxLateTime  = time.Minute
-	maxLateSteps = 200
-)
-
 // call is one use of Call in a process.
 type call struct {
 	process     *process
@@ -113,50 +107,6 @@ func (c *call) takeEffect() error {
 		c.process.x.recorder.setResult(c.process.Name, err.Error())
 	}
 	return err
-}
-
-// lateCalls are the calls of a run that have failed, and whose effect is still to come.
-type lateCalls struct {
-	x       *execution
-	pending []*call
-}
-
-// add leaves the effect of a call to a later step. The processes that wait for it keep half of their time limit.
-func (l *lateCalls) add(c *call) {
-	x := l.x
-	c.dueTime = x.time.slept + min(maxLateTime, (x.bounds.TimeLimit-x.time.slept)/2)
-	c.dueSteps = len(x.history.steps) + maxLateSteps
-	l.pending = append(l.pending, c)
-}
-
-// due reports whether the oldest late effect must be the next step.
-func (l *lateCalls) due() bool {
-	if len(l.pending) == 0 {
-		return false
-	}
-	oldest := l.pending[0]
-	return l.x.time.slept >= oldest.dueTime || len(l.x.history.steps) >= oldest.dueSteps
-}
-
-// idleLimit returns the value of timekeeper.slept up to which time can pass without a step.
-func (l *lateCalls) idleLimit() time.Duration {
-	if len(l.pending) > 0 {
-		return l.pending[0].dueTime
-	}
-	return l.x.bounds.TimeLimit
-}
-
-// arrive lets the nth of the late calls and late requests take effect. The calls come first.
-func (l *lateCalls) arrive(nth int) {
-	if nth >= len(l.pending) {
-		l.x.runtime.DeliverLate(nth - len(l.pending))
-		return
-	}
-	c := l.pending[nth]
-	l.pending = slices.Delete(l.pending, nth, nth+1)
-	c.process.Record(trace.Event{Kind: trace.ArrivedLate})
-	c.process.inOtherSystem(func() { _ = c.takeEffect() }) // no process receives the result
-	l.x.runtime.RunUntilBlocked()
 }
 
 // Ended tells the fakes of a crash, at whichever step it happens.

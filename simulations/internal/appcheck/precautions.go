@@ -3,9 +3,39 @@ package appcheck
 import (
 	"math/rand"
 	randv2 "math/rand/v2"
+	"runtime"
+	"runtime/debug"
+	"strconv"
+	"strings"
 	"sync"
 	"syscall"
+
+	"redislocklab/simulations/internal/sim"
 )
+
+// precautions make runs repeat. They cost time, so an exploration takes each only after a run that needs it.
+type precautions struct {
+	seeded bool // see withGenerator
+	ranked bool // see rank
+}
+
+// execute runs the program, and does so again if the run has lacked a precaution.
+func (e *exploration) execute(p plan) (*execution, error) {
+	for {
+		x, err := e.executeOnce(p)
+		if err != nil {
+			return nil, err
+		}
+		e.precautions = precautions{seeded: e.seeded || x.usedGenerator, ranked: e.ranked || x.signature.ambiguous}
+		if e.precautions == x.precautions || x.failedOuterTest {
+			e.steps += len(x.history.steps)
+			if x.precautions.seeded && x.usedGenerator {
+				e.result.Seeded = true
+			}
+			return x, nil
+		}
+	}
+}
 
 // Jitter from math/rand must be the same in every run, but the whole test binary shares one generator. So a run gets
 // a fixed seed, and has the generator to itself, only after a run of its exploration may have drawn a number. Other
@@ -65,4 +95,32 @@ func setSeed(seed int64) {
 	} else {
 		_ = syscall.Unsetenv(variable)
 	}
+}
+
+// rank orders the steps that look the same and arrive together, so that "A2" is the same goroutine in every run. The
+// goroutine of the step calls it. Its code counts first, and then the age of its parent and its own age, as far as
+// their numbers show it. That takes time, so it begins when a run has had such steps.
+func (x *execution) rank(s *sim.Step) []uint64 {
+	rank := []uint64{uint64(sim.MaxProcesses - s.Process.Index)}
+	if !x.precautions.ranked || !s.Schedulable {
+		return rank
+	}
+	var callers [64]uintptr
+	for _, caller := range callers[:runtime.Callers(0, callers[:])] {
+		rank = append(rank, uint64(caller))
+	}
+	own, parent := goroutineAndParent()
+	for _, text := range []string{parent, own} {
+		number, _ := strconv.ParseUint(text, 10, 64)
+		rank = append(rank, number)
+	}
+	return rank
+}
+
+// goroutineAndParent returns the numbers of the calling goroutine, and of the one that has started it.
+func goroutineAndParent() (own, parent string) {
+	stack := string(debug.Stack())
+	_, parent, _ = strings.Cut(stack, " in goroutine ")
+	parent, _, _ = strings.Cut(parent, "\n")
+	return goroutineIn(stack), parent
 }
