@@ -1,9 +1,13 @@
 package sim
 
 import (
+	"cmp"
+	"crypto/sha1"
 	"encoding"
+	"encoding/hex"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -123,4 +127,92 @@ func ArgText(arg any) string {
 		return string(data)
 	}
 	return fmt.Sprint(arg)
+}
+
+// A script is named in its first line: "-- unlock.lua: …". The client sends its SHA-1 (EVALSHA) and, if the
+// server does not know it, the text (EVAL). Both together are one step.
+
+// scriptName is the name of a script that is sent as its SHA-1 or its text; "" if it has none.
+func (rt *Runtime) scriptName(command, script string) string {
+	if command != "eval" && command != "evalsha" {
+		return ""
+	}
+	if name, ok := rt.scriptNames[script]; ok {
+		return name
+	}
+	if command == "evalsha" {
+		return script // isRequestedScript replaces it in the trace
+	}
+	return nameInScript(script)
+}
+
+func nameInScript(text string) string {
+	name, _, _ := strings.Cut(strings.TrimPrefix(text, "-- "), ":")
+	if !strings.HasSuffix(name, ".lua") || strings.ContainsAny(name, " \n") {
+		return ""
+	}
+	return name
+}
+
+// scriptMissing reports whether the server does not know the script of an EVALSHA.
+func (p *Process) scriptMissing(cmd redis.Cmder, err error) bool {
+	if cmd.Name() != "evalsha" || err == nil || !strings.HasPrefix(err.Error(), "NOSCRIPT") {
+		return false
+	}
+	p.rt.mu.Lock()
+	defer p.rt.mu.Unlock()
+	p.requestedScript = firstArg(cmd)
+	return true
+}
+
+// isRequestedScript reports whether cmd sends the text of the script that was missing.
+func (p *Process) isRequestedScript(cmd redis.Cmder) bool {
+	p.rt.mu.Lock() // two goroutines of a process may send commands at once
+	defer p.rt.mu.Unlock()
+	if p.requestedScript == "" || cmd.Name() != "eval" {
+		return false
+	}
+	if sum := sha1.Sum([]byte(firstArg(cmd))); !strings.EqualFold(hex.EncodeToString(sum[:]), p.requestedScript) {
+		return false // the client has loaded that script in another way
+	}
+	name := nameInScript(firstArg(cmd))
+	p.rt.scriptNames[p.requestedScript] = name
+	p.rt.Observer.NameScript(p.requestedScript, name)
+	p.requestedScript = ""
+	return true
+}
+
+// unsent is a command that the client has refused to send, because its context had ended.
+type unsent struct {
+	*roundTrip
+	at      time.Duration
+	sortKey string
+}
+
+// noteUnsent keeps the command for the trace. The calling goroutine need not hold the run token.
+func (r *roundTrip) noteUnsent() {
+	rt := r.process.rt
+	if !rt.RecordUnsent {
+		return
+	}
+	command := unsent{r, rt.Now(), rt.Labels.SortKey(r.cmd)}
+	rt.mu.Lock()
+	defer rt.mu.Unlock()
+	if len(rt.unsent) < maxSteps { // a loop may repeat the command for ever
+		rt.unsent = append(rt.unsent, command)
+	}
+}
+
+// recordUnsent adds those commands to the trace. No goroutine runs.
+func (rt *Runtime) recordUnsent() {
+	rt.mu.Lock()
+	all := rt.unsent
+	rt.unsent = nil
+	rt.mu.Unlock()
+	slices.SortStableFunc(all, func(a, b unsent) int {
+		return cmp.Or(cmp.Compare(a.at, b.at), a.process.Index-b.process.Index, cmp.Compare(a.sortKey, b.sortKey))
+	})
+	for _, u := range all {
+		rt.Observer.RecordEarlier(u.at, u.process, trace.Event{Kind: trace.NotSent, Command: u.traceCommand(), Callers: &u.callers})
+	}
 }
