@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/testlevel"
 )
 
@@ -48,5 +49,13 @@ func TestExploreInAnotherModule(t *testing.T) {
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
 		require.Contains(t, words(string(text)), words(failures[0][0]), "%s must show the real output", page)
+	}
+}
+
+func TestPackageCommentHasTheLetterOfEveryFault(t *testing.T) {
+	comment, err := os.ReadFile("doc.go")
+	require.NoError(t, err)
+	for _, f := range faults.InApplications {
+		require.Contains(t, string(comment), "\tA"+f.Letter+"  "+f.Kind.Option+" ")
 	}
 }

@@ -1,6 +1,7 @@
 package locktest
 
 import (
+	"math"
 	"net"
 	"os"
 	"os/exec"
@@ -11,7 +12,10 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
 )
 
 // The module in testdata uses this package as the README describes it.
@@ -87,4 +91,34 @@ func newModule(t *testing.T, folder string) func(program string, args ...string)
 	run("go", "mod", "edit", "-require=github.com/redis/go-redis/v9@v"+redis.Version()) // make check-new-client has another
 	run("go", "mod", "tidy")
 	return run
+}
+
+func TestSplitName(t *testing.T) {
+	for function, want := range map[string][2]string{
+		"example.com/shop/lock.New":                 {"example.com/shop/lock", "New"},
+		"example.com/shop/lock.TestLock.func1":      {"example.com/shop/lock", "TestLock.func1"},
+		"example.com/shop/lock.New[...]":            {"example.com/shop/lock", "New[...]"},
+		"example.com/shop/lock%2ev2.(*Factory).New": {"example.com/shop/lock.v2", "(*Factory).New"},
+		"lock.New": {"lock", "New"},
+	} {
+		path, name := splitName(function)
+		require.Equal(t, want, [2]string{path, name})
+	}
+}
+
+func TestDescribe(t *testing.T) {
+	const bounds = "every interleaving of 2 processes, up to 1 expiry, no fault: "
+	for _, test := range []struct {
+		verdict   verdict.Verdict
+		schedules int
+		want      string
+	}{
+		{verdict.Holds, 44, "holds, 44 schedules"},
+		{verdict.Holds, math.MaxInt, "holds"},
+		{verdict.Stopped, math.MaxInt, "stopped"},
+		{verdict.NotJudged, 0, "not judged"},
+	} {
+		text := describe(userlock.Finding{Verdict: test.verdict, Schedules: test.schedules, Bounds: &explorer.Bounds{}})
+		require.Equal(t, bounds+test.want, text)
+	}
 }
