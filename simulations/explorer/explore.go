@@ -7,6 +7,7 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
@@ -153,4 +154,48 @@ func (e *explorer) report(v verdict.Verdict) verdict.Report {
 func (e *explorer) limitReached() bool {
 	exceeds := func(n, most int) bool { return most > 0 && n >= most }
 	return exceeds(e.commands, e.bounds.MaxCommands) || exceeds(e.graph.States(), e.bounds.MaxStates)
+}
+
+// noPromise is never violated. An exploration that checks only this continues after a violation.
+const noPromise judge.Invariant = "nothing"
+
+// AllViolations returns every violation of any promise within the bounds, with the first schedule that
+// has it. It verifies the explorer itself: without reductions (reduce is false), it executes every
+// schedule, and must find the same. complete: there were at most maxSchedules.
+func AllViolations(t *testing.T, subject locks.Subject, bounds Bounds, reduce bool, maxSchedules int) (found map[string]string, complete bool) {
+	t.Helper()
+	bounds.Check = []judge.Invariant{noPromise}
+	e := newExplorer(t, subject, bounds, options{mergeStates: reduce, cacheTransitions: reduce, findAll: true})
+	e.explore(t, func(soFar verdict.Report) bool { return soFar.Schedules <= maxSchedules })
+	return e.violations, e.graph.CountSchedules() <= maxSchedules
+}
+
+const reportEvery = time.Second / 5
+
+// progress is what the caller of a running exploration knows.
+type progress struct {
+	goOn       func(soFar verdict.Report) bool // nil: the caller is not interested
+	reported   time.Time
+	schedules  int // counted some time ago
+	countAfter time.Time
+}
+
+// goOn reports the progress now and then, and returns false if the caller stops the exploration.
+func (e *explorer) goOn() bool {
+	p := &e.progress
+	if p.goOn == nil || time.Since(p.reported) <= reportEvery && !e.findAll {
+		return true
+	}
+	p.reported = time.Now()
+	return p.goOn(e.soFar())
+}
+
+// soFar does not always count the schedules, because that takes long in a large graph.
+func (e *explorer) soFar() verdict.Report {
+	p := &e.progress
+	if began := time.Now(); e.findAll || began.After(p.countAfter) {
+		p.schedules = e.graph.CountSchedules()
+		p.countAfter = time.Now().Add(20 * time.Since(began))
+	}
+	return verdict.Report{Verdict: verdict.Stopped, Schedules: p.schedules, States: e.graph.States(), Runs: e.runs, Commands: e.commands}
 }

@@ -3,6 +3,8 @@ package explorer
 import (
 	"context"
 	"errors"
+	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -196,4 +198,67 @@ func TestCheckSchedule(t *testing.T) {
 	for _, invalid := range []string{"E", "Ay", "xl", "a", "A B", "tt1", "AAA…"} {
 		require.ErrorContains(t, checkSchedule(invalid), invalid)
 	}
+}
+
+func unlockWithDEL(ctx context.Context, l *lock) error {
+	return l.Client.Del(context.WithoutCancel(ctx), l.Key).Err()
+}
+
+// The explorer must recognize random tokens of any type as such: otherwise no run can be repeated. The lock
+// deletes keys of other processes.
+func TestExploreWithAnyTypeOfToken(t *testing.T) {
+	testlevel.Normal(t)
+	for name, token := range map[string]func() any{
+		"hexadecimal":  func() any { return fmt.Sprintf("%016x%010x", rand.Uint64(), rand.Uint32()) },
+		"number":       func() any { return rand.Int64() },
+		"bytes":        func() any { return fmt.Appendf(nil, "%016x", rand.Uint64()) },
+		"8 characters": func() any { return fmt.Sprintf("%08x", rand.Uint32()) },
+		"4 characters": func() any { return fmt.Sprintf("%04x", rand.Uint32()%65536) },
+		"JSON": func() any {
+			return fmt.Sprintf(`{"owner":"worker-1@host.example.com","pid":17,"nonce":"%016x"}`, rand.Uint64())
+		},
+		"with a prefix": func() any { return fmt.Sprintf("order-%016x", rand.Uint64()) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			Explore(t, lock{Give: unlockWithDEL, Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
+				return l.Client.SetNX(ctx, l.Key, token(), ttl).Result()
+			}}.Subject(), Bounds{}).Require(t, verdict.Broken, judge.OwnerOnly)
+			Explore(t, lock{Give: unlockWithDEL, Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
+				var set *redis.BoolCmd
+				_, err := l.Client.TxPipelined(ctx, func(p redis.Pipeliner) error { set = p.SetNX(ctx, l.Key, token(), ttl); return nil })
+				return err == nil && set.Val(), err
+			}}.Subject(), Bounds{}).Require(t, verdict.Broken, judge.OwnerOnly)
+		})
+	}
+}
+
+// A limit ends an exploration at the same point each time, whatever else the machine does.
+func TestLimitsOfTheWork(t *testing.T) {
+	testlevel.Normal(t)
+	subject := simulations.Stages()[2]
+	all := Explore(t, subject, Bounds{Faults: 1})
+	require.Equal(t, verdict.Holds, all.Verdict)
+	for name, bounds := range map[string]Bounds{
+		"commands": {Faults: 1, MaxCommands: all.Commands / 2},
+		"states":   {Faults: 1, MaxStates: all.States / 2},
+	} {
+		first := Explore(t, subject, bounds)
+		require.Equal(t, verdict.Stopped, first.Verdict, name)
+		require.Less(t, first.Runs, all.Runs, name)
+		require.Equal(t, first, Explore(t, subject, bounds), name)
+	}
+	require.Equal(t, all, Explore(t, subject, Bounds{Faults: 1, MaxCommands: all.Commands, MaxStates: all.States + 1}))
+}
+
+// A violation that was found is reported, even if the limit ends the search for a simpler one.
+func TestLimitHidesNoViolation(t *testing.T) {
+	subject := simulations.Stages()[0]
+	broken := Explore(t, subject, Bounds{})
+	require.Equal(t, verdict.Broken, broken.Verdict)
+	early := false
+	for commands := 10; commands < broken.Commands; commands += 10 {
+		limited := Explore(t, subject, Bounds{MaxCommands: commands})
+		early = early || limited.Verdict == verdict.Broken && limited.Runs < broken.Runs
+	}
+	require.True(t, early)
 }

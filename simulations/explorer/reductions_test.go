@@ -1,10 +1,14 @@
 package explorer
 
 import (
+	"context"
+	"errors"
 	"maps"
 	"slices"
 	"testing"
+	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
@@ -68,4 +72,98 @@ func sameWithoutReductions(t *testing.T, subject locks.Subject, bounds Bounds, m
 	require.Equal(t, all.graph.CountSchedules(), reduced.graph.CountSchedules(), "%s, %s", subject.Name, bounds)
 	require.ElementsMatch(t, slices.Collect(maps.Keys(all.violations)), slices.Collect(maps.Keys(reduced.violations)), "%s, %s", subject.Name, bounds)
 	return true
+}
+
+// A command that Redis blocks ends some time after it was sent, not after the process wanted to send it. So
+// a state must include when it was sent.
+func TestReductionsWithBlockedCommands(t *testing.T) {
+	testlevel.Normal(t)
+	lock := toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
+		for ctx.Err() == nil {
+			if n, err := l.Ask(context.WithoutCancel(ctx), ttl); n > 0 || err != nil {
+				return err
+			}
+			if err := l.Client.BLPop(ctx, 12*time.Second, l.Key+":freed").Err(); err != nil && !errors.Is(err, redis.Nil) {
+				return err
+			}
+		}
+		return ctx.Err()
+	}}
+	requireSameWithoutReductions(t, lock.Subject(), Bounds{Check: []judge.Invariant{judge.OwnerOnly}})
+}
+
+// watchingLock acquires the lock in a transaction that also watches other keys. before is called first.
+func watchingLock(before func(ctx context.Context, l *toy.Locker) error, others ...string) locks.Subject {
+	return toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (acquired bool, err error) {
+		if err := before(ctx, l); err != nil {
+			return false, err
+		}
+		err = l.Client.Watch(ctx, func(tx *redis.Tx) error {
+			if err := tx.Get(ctx, l.Key).Err(); !errors.Is(err, redis.Nil) {
+				return err
+			}
+			_, err := tx.TxPipelined(ctx, func(p redis.Pipeliner) error { return p.Set(ctx, l.Key, l.Token, ttl).Err() })
+			acquired = err == nil
+			return err
+		}, append(others, l.Key)...)
+		if errors.Is(err, redis.TxFailedErr) {
+			err = nil
+		}
+		return acquired, err
+	}}.Subject()
+}
+
+// EXEC fails if a watched key was written since WATCH, even if its value is the old one again. So a state must
+// include that, and another process can change it by a step that is local otherwise.
+func TestReductionsWithWatch(t *testing.T) {
+	testlevel.Normal(t)
+	lock := watchingLock(func(context.Context, *toy.Locker) error { return nil })
+	requireSameWithoutReductions(t, lock, Bounds{})
+	requireSameWithoutReductions(t, lock, Bounds{Actors: 1, Faults: 1})
+
+	e := newExplorer(t, lock, Bounds{Expiries: -1, Faults: 1}, reduced)
+	require.Equal(t, verdict.Holds, e.explore(t, nil).Verdict)
+	require.True(t, e.cacheTransitions, "a prediction was wrong, and the cache was switched off")
+}
+
+// EXEC also fails after a write that changes nothing, and does not fail after a write to another key.
+func TestReductionsWithWatchAndWritesThatChangeNothing(t *testing.T) {
+	testlevel.Normal(t)
+	for _, watched := range []string{"counter", "another"} {
+		lock := watchingLock(func(ctx context.Context, l *toy.Locker) error {
+			return l.Client.Set(ctx, "counter", "same", 0).Err()
+		}, watched)
+		requireSameWithoutReductions(t, lock, Bounds{})
+	}
+}
+
+// If the key shows the owner, the judge comes to the same verdict without looking at the key.
+func TestAdmissionAgreesWithKey(t *testing.T) {
+	for _, stage := range testedStages() {
+		byKey := Explore(t, stage, Bounds{})
+		stage.Admission = new(locks.Admission)
+		byAdmission := Explore(t, stage, Bounds{})
+		require.Equal(t, byKey.Violation, byAdmission.Violation, stage.Name)
+		require.Equal(t, byKey.Schedule, byAdmission.Schedule, stage.Name)
+		require.Equal(t, byKey.Schedules, byAdmission.Schedules, stage.Name)
+	}
+}
+
+// The judge's own attempts to acquire the lock start a watchdog, too. It ends when Redis says that the lock was released.
+func TestAttemptsOfTheJudgeLeaveNothingBehind(t *testing.T) {
+	testlevel.Normal(t)
+	subject := lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
+		n, err := l.Attempt(ctx, ttl)
+		if n > 0 {
+			go func() {
+				for renewed, err := 1, error(nil); renewed > 0 || err != nil; {
+					time.Sleep(ttl / 3)
+					renewed, err = renew(l, ttl)
+				}
+			}()
+		}
+		return n > 0, err
+	}}.Subject()
+	subject.Admission = new(locks.Admission)
+	Explore(t, subject, Bounds{}).Require(t, verdict.Holds, "")
 }

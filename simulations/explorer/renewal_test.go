@@ -8,14 +8,19 @@ import (
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/toy"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
 )
 
 // A watchdog must have time to renew the lease while its holder works, whatever methods the lock has.
@@ -94,4 +99,101 @@ func TestExploreIncludesCrashesAfterARenewal(t *testing.T) {
 			want{conflict: trace.OutlivesOwner, of: "A", names: " 16.666s,.* 10s"}.require(t, report)
 		}
 	}
+}
+
+// watchdog renews a lock every third of its TTL, and has no clock of its own: only a renewal can tell that the
+// lock is lost.
+type watchdog struct {
+	toy.Locker
+	ignoresErrors bool // of a renewal
+	ctx           context.Context
+	cancel        context.CancelFunc
+}
+
+func (w *watchdog) Context() context.Context { return w.ctx }
+
+func (w *watchdog) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	taken, err := w.Locker.TryLock(ctx, ttl)
+	if taken {
+		w.ctx, w.cancel = context.WithCancel(context.Background())
+		go w.renew(w.ctx, w.cancel, ttl)
+	}
+	return taken, err
+}
+
+func (w *watchdog) renew(ctx context.Context, cancel context.CancelFunc, ttl time.Duration) {
+	for {
+		select {
+		case <-time.After(ttl / 3):
+		case <-ctx.Done():
+			return
+		}
+		n, err := eval(ctx, &w.Locker, `return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], ARGV[2]) or 0`, w.Token, ttl.Milliseconds())
+		if err == nil && n == 0 || err != nil && !w.ignoresErrors {
+			cancel()
+			return
+		}
+	}
+}
+
+func (w *watchdog) Unlock(ctx context.Context) error {
+	if w.cancel != nil {
+		w.cancel()
+	}
+	return checkedUnlock(ctx, &w.Locker)
+}
+
+// A renewal fails after the client's read timeout, and not when the lease ends. So a lock that reports its loss then
+// does so in time.
+func TestRenewalsEndWithTheReadTimeout(t *testing.T) {
+	for _, test := range []struct {
+		ignoresErrors bool
+		want          verdict.Verdict
+		timeline      string
+	}{{false, verdict.Holds, ""}, {true, verdict.Broken, "8.333s a script -> no reply"}} {
+		subject := toy.Only(locks.Subject{Name: "watchdog", New: func(client redis.UniversalClient, name string) locks.Locker {
+			return &watchdog{Locker: toy.Locker{Client: client, Key: "lock:{" + name + "}"}, ignoresErrors: test.ignoresErrors}
+		}}, toy.Offers{Tells: true})
+		report := Explore(t, subject, Bounds{Check: []judge.Invariant{judge.Exclusion, judge.Told}})
+		require.Equal(t, test.want, report.Verdict, "\n%s", report)
+		require.Contains(t, report.String(), test.timeline)
+	}
+}
+
+// Redis has received all commands of a pipeline, so no lease ends between them.
+func TestNoTimePassesInsideAPipeline(t *testing.T) {
+	subject := toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
+		commands := l.Client.Pipeline()
+		taken := commands.SetNX(ctx, l.Key, l.Token, ttl)
+		commands.Get(ctx, l.Key)
+		_, err := commands.Exec(ctx)
+		return taken.Val(), err
+	}}.Subject()
+	lock := preflight.Check(t, subject)
+	require.Nil(t, embedded.Run(t, subject, 2, nil, func(w *world.World) {
+		x := newExecution(w, lock, Bounds{}.withDefaultCounts())
+		require.True(t, x.follow("A"))
+		require.Equal(t, []string{"A", "B"}, x.enabled())
+		require.True(t, x.follow("A"))
+		require.Contains(t, x.enabled(), tick)
+	}))
+}
+
+// A waiter that acquires the lock long after its last attempt was paused meanwhile, and the timeline says so.
+func TestTimelineShowsAPause(t *testing.T) {
+	subject := toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
+		for {
+			if n, err := l.Attempt(context.WithoutCancel(ctx), ttl); n > 0 || err != nil {
+				return err
+			}
+			select {
+			case <-time.After(100 * time.Millisecond):
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+		}
+	}}.Subject()
+	report := Explore(t, subject, Bounds{Check: []judge.Invariant{judge.BoundedWait}})
+	require.Equal(t, verdict.Broken, report.Verdict)
+	require.Regexp(t, `(?m)^ +16s +: resumes .*\n +16s +a script -> 1`, report.String())
 }
