@@ -6,6 +6,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/bubble"
 )
 
 func TestTTLIsRounded(t *testing.T) {
@@ -34,5 +36,44 @@ func TestScriptPrintsNumbersLikeRedis(t *testing.T) {
 			require.NoError(t, client.ScriptFlush(ctx).Err())
 			require.ErrorContains(t, script.EvalSha(ctx, client, nil).Err(), "NOSCRIPT")
 		})
+	}
+}
+
+func TestServerKnowsWhatItLacks(t *testing.T) {
+	eval := func(script string) []any { return []any{"eval", script, 0} }
+	for _, test := range []struct {
+		command []any
+		lacks   string
+	}{
+		{eval("#!lua flags=allow-oom\nreturn 1"), "the script header #!lua"},
+		{[]any{"script", "load", "#!lua\nreturn 1"}, "the script header #!lua"},
+		{eval("local m = cmsgpack return m.pack(1)"), "cmsgpack"},
+		{eval("return 'a'..struct.pack('b', 1)"), "struct.pack"},
+		{eval("return bit.band(3, 1)"), "bit.band"},
+		{eval("return cjson.decode('[null]')[1] == cjson.null"), "cjson.null"},
+		{eval("return redis.REDIS_VERSION_NUM >= 0"), "redis.REDIS_VERSION_NUM"},
+		{eval("return redis.acl_check_cmd('get', 'a')"), "redis.acl_check_cmd"},
+		{eval("return redis.call('hpexpire', 'a', 1)"), "HPEXPIRE"},
+		{eval("return redis.call('object', 'encoding', 'a')"), "a command of the script"},
+		{[]any{"info", "replication"}, "INFO REPLICATION"},
+		{[]any{"pubsub", "shardnumsub", "a"}, "PUBSUB SHARDNUMSUB"},
+		{[]any{"fcall", "release", 0}, "FCALL"},
+
+		// These work, or are mistakes on every server.
+		{eval("-- no cmsgpack\nreturn 'bit.band' .. [[struct.pack]] .. cjson.encode(1)"), ""},
+		{eval("local orbit = {band = 1} return orbit.band"), ""},
+		{eval("return redis.cal('get', 'a')"), ""},
+		{eval("return end"), ""},
+		{[]any{"expire", "a", 1, "soon"}, ""},
+	} {
+		require.NoError(t, bubble.Run(t, func(t *testing.T) {
+			server := New()
+			defer server.Close()
+			client := server.Connect()
+			defer client.Close()
+			cmd := redis.NewCmd(t.Context(), test.command...)
+			_ = server.Carry([]redis.Cmder{cmd}, func() error { return client.Process(t.Context(), cmd) })
+			require.Equal(t, test.lacks, server.Lacks(), "%q", test.command)
+		}))
 	}
 }

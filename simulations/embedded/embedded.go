@@ -1,8 +1,7 @@
 // Package embedded provides a Redis server inside this process, on the fake clock of a synctest bubble.
 // It does not depend on what runs against it. Start with run.go, which runs a world or a test against new
-// servers; this file has the server. A command arrives through conn.go, is recorded by command_log.go and,
-// if it is a script, can be answered by script_cache.go. keys.go reads the data, and faults.go has the
-// faults of a server.
+// servers; this file has the server and its faults. A command arrives through conn.go, is recorded by
+// command_log.go and, if it is a script, can be answered by script_cache.go. keys.go reads the data.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package embedded
@@ -13,6 +12,7 @@ import (
 	"net"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
@@ -20,6 +20,7 @@ import (
 	"github.com/redis/go-redis/v9/maintnotifications"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/world"
 )
 
 // Runs break connections on purpose, and the timeline reports it: go-redis must not log it as well.
@@ -111,5 +112,82 @@ func (s *Server) Close() {
 	s.forgetWaiters()
 	if !s.down {
 		s.Miniredis.Close()
+	}
+}
+
+// These are the faults of a server. Each one that stops a server closes its connections.
+
+// Detach copies the current data to the replica. Later writes do not reach it.
+func (s *Server) Detach() {
+	s.replica = newMiniredis()
+	s.copyTo(s.replica)
+}
+
+// Failover stops the primary. The replica takes over with the data that it has received.
+func (s *Server) Failover() {
+	if s.replica == nil {
+		s.Detach()
+	}
+	s.Miniredis.Close()
+	s.Miniredis, s.replica = s.replica, nil
+}
+
+// Crash stops the server. It refuses connections until Restart.
+func (s *Server) Crash() {
+	s.down = true
+	s.Miniredis.Close()
+}
+
+// Restart starts the server again, without its data.
+func (s *Server) Restart() {
+	if !s.down {
+		s.Crash()
+	}
+	s.Miniredis, s.down = newMiniredis(), false
+}
+
+// JumpClock moves the clock of the server forward by d.
+func (s *Server) JumpClock(d time.Duration) { s.FastForward(d) }
+
+// Clone returns a new server with the same data. It has no clients.
+func (s *Server) Clone() world.Redis {
+	other := New()
+	other.singleCommand.Store(true)
+	s.copyTo(other.Miniredis)
+	return other
+}
+
+// copyTo copies all keys. Consumer groups of streams are not copied.
+func (s *Server) copyTo(other *miniredis.Miniredis) {
+	for _, key := range s.Keys() {
+		switch s.Type(key) {
+		case "string":
+			value, _ := s.Get(key)
+			_ = other.Set(key, value)
+		case "list":
+			items, _ := s.List(key)
+			_, _ = other.Push(key, items...)
+		case "hash":
+			fields, _ := s.HKeys(key)
+			for _, field := range fields {
+				other.HSet(key, field, s.HGet(key, field))
+			}
+		case "set":
+			members, _ := s.SMembers(key)
+			_, _ = other.SAdd(key, members...)
+		case "zset":
+			scores, _ := s.SortedSet(key)
+			for member, score := range scores {
+				_, _ = other.ZAdd(key, score, member)
+			}
+		case "stream":
+			entries, _ := s.Stream(key)
+			for _, entry := range entries {
+				_, _ = other.XAdd(key, entry.ID, entry.Values)
+			}
+		}
+		if ttl := s.TTL(key); ttl > 0 {
+			other.SetTTL(key, ttl)
+		}
 	}
 }

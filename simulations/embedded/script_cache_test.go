@@ -238,3 +238,15 @@ return redis.call('ZRANK', KEYS[1], ARGV[1])`
 	})
 	require.Equal(t, 2, cachedEffects())
 }
+
+func TestAnalyzedScriptsAreLimited(t *testing.T) {
+	for n := range 3 * maxAnalyzedScripts {
+		text := fmt.Sprint("return ", n)
+		require.Same(t, analyze(text), analyze(text))
+	}
+	cached := 0
+	for range analyzedScripts.Range {
+		cached++
+	}
+	require.LessOrEqual(t, cached, maxAnalyzedScripts)
+}
