@@ -1,13 +1,24 @@
 package sync_test
 
 import (
+	"go/importer"
+	"go/token"
+	"go/types"
+	"io"
+	"os"
+	"os/exec"
+	"runtime"
+	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/bubble/sync"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 // requireWait requires that lock waits in a bubble until unlock is called a minute later. With the
@@ -169,4 +180,61 @@ func TestMutualExclusion(t *testing.T) {
 	}
 	all.Wait()
 	require.Equal(t, []int{8000, 8000}, []int{first, second})
+}
+
+// A killed process leaves its mutex locked. Its other goroutines, which wait for that mutex, must not
+// keep the bubble from ending.
+func TestWaitersOfAKilledProcessEnd(t *testing.T) {
+	require.NoError(t, bubble.Run(t, func(*testing.T) {
+		var plain sync.Mutex
+		var shared sync.RWMutex
+		go func() {
+			plain.Lock()
+			shared.Lock()
+			runtime.Goexit()
+		}()
+		synctest.Wait()
+		go func() { plain.Lock() }()
+		go func() { shared.RLock() }()
+		synctest.Wait()
+	}))
+}
+
+// A new version of Go may extend sync. Every exported name and method must exist here, with the same type.
+func TestExportsEverythingThatSyncExports(t *testing.T) {
+	testlevel.Normal(t)
+	compiled, err := exec.Command("go", "list", "-export", "-deps", "-f", "{{.ImportPath}} {{.Export}}", "sync", "redislocklab/simulations/bubble/sync").Output()
+	require.NoError(t, err)
+	files := strings.Fields(string(compiled))
+	from := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
+		return os.Open(files[slices.Index(files, path)+1])
+	})
+	theirs, err := from.Import("sync")
+	require.NoError(t, err)
+	ours, err := from.Import("redislocklab/simulations/bubble/sync")
+	require.NoError(t, err)
+	withoutPath := func(*types.Package) string { return "" }
+	require.NotEmpty(t, theirs.Scope().Names())
+	for _, name := range theirs.Scope().Names() {
+		want := theirs.Scope().Lookup(name)
+		if !want.Exported() {
+			continue
+		}
+		have := ours.Scope().Lookup(name)
+		require.NotNil(t, have, name)
+		if _, isType := want.(*types.TypeName); !isType {
+			require.Equal(t, types.TypeString(want.Type(), withoutPath), types.TypeString(have.Type(), withoutPath), name)
+			continue
+		}
+		methods := types.NewMethodSet(types.NewPointer(want.Type()))
+		for i := range methods.Len() {
+			method := methods.At(i).Obj()
+			if !method.Exported() {
+				continue
+			}
+			same, _, _ := types.LookupFieldOrMethod(types.NewPointer(have.Type()), true, ours, method.Name())
+			require.NotNil(t, same, "%s.%s", name, method.Name())
+			require.Equal(t, types.TypeString(method.Type(), withoutPath), types.TypeString(same.Type(), withoutPath), "%s.%s", name, method.Name())
+		}
+	}
 }
