@@ -2,9 +2,8 @@
 // are conventions of this project's locks, which their doc comments state. The package does not depend on worlds
 // or races. Start with Test in this file. common.go, input.go, token.go and concurrent.go have the rules for all
 // locks, waiting.go and network.go those for a lock that waits, and context.go those for a lock with a Context.
-// handoff.go has two that only exercise 4 checks, with the help of command_counter.go, and renewal.go one for exercise 5.
-// process.go has the processes of a rule, check.go says how it fails, transcript.go records the commands before
-// that, wire.go injects network faults into a client, and real_time.go has what a rule waits for on a real server.
+// handoff.go has two that only exercise 4 checks. process.go has the processes of a rule, check.go says how it fails,
+// transcript.go records the commands before that, and wire.go injects network faults into a client.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package contract
