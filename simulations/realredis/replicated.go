@@ -6,6 +6,8 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
+	"path/filepath"
 	"sync/atomic"
 	"testing"
 
@@ -62,4 +64,68 @@ func (p *Pair) Failover() {
 func detach(primary, replica *Server) {
 	replica.Pause()
 	primary.do("CLIENT", "KILL", "TYPE", "replica")
+}
+
+// Sentinel is a primary, its replica, and three sentinels that monitor them.
+type Sentinel struct {
+	Primary, Replica *Server
+	Sentinels        []*Server
+
+	t *testing.T
+}
+
+const masterName = "m"
+
+// StartSentinel starts all five servers, and returns when the sentinels know each other and the replica.
+func StartSentinel(t *testing.T) *Sentinel {
+	t.Helper()
+	s := &Sentinel{t: t, Primary: Start(t)}
+	s.Replica = startReplica(t, s.Primary)
+	for range 3 {
+		s.Sentinels = append(s.Sentinels, startSentinel(t, s.Primary))
+	}
+	for _, sentinel := range s.Sentinels {
+		sentinel.await(info("sentinel"), "status=ok,address="+s.Primary.Addr()+",slaves=1,sentinels=3")
+	}
+	return s
+}
+
+// startSentinel also writes the configuration file, which a sentinel needs to save its state.
+func startSentinel(t *testing.T, primary *Server) *Server {
+	t.Helper()
+	return start(t, redis.Options{}, func(port int, dir string) []string {
+		file := filepath.Join(dir, "sentinel.conf")
+		must(t, os.WriteFile(file, fmt.Appendf(nil, `port %d
+bind 127.0.0.1
+dir %s
+sentinel monitor %[3]s 127.0.0.1 %[4]d 2
+sentinel down-after-milliseconds %[3]s 1000
+sentinel failover-timeout %[3]s 3000
+`, port, dir, masterName, primary.Port), 0o600))
+		return []string{file, "--sentinel"}
+	})
+}
+
+// Client returns a new client, which finds the primary through the sentinels. The caller closes it.
+func (s *Sentinel) Client() redis.UniversalClient {
+	var addrs []string
+	for _, sentinel := range s.Sentinels {
+		addrs = append(addrs, sentinel.Addr())
+	}
+	return redis.NewFailoverClient(&redis.FailoverOptions{MasterName: masterName, SentinelAddrs: addrs, MaxRetries: -1})
+}
+
+// Detach stops replication, whatever the key.
+func (s *Sentinel) Detach(string) { detach(s.Primary, s.Replica) }
+
+// Failover kills the primary, and returns when the sentinels have promoted the replica. This takes some
+// seconds.
+func (s *Sentinel) Failover() {
+	s.Primary.Kill()
+	s.Replica.Continue()
+	s.Replica.await(info("replication"), "role:master")
+	client := s.Client()
+	defer client.Close()
+	acceptsWrites := func() bool { return client.Persist(context.Background(), "lock:{lab-no-such-key}").Err() == nil }
+	mustSoon(s.t, acceptsWrites, "no server accepts writes")
 }
