@@ -4,16 +4,13 @@
 // command of a lock in Go. Start with Program.
 //
 //   - program.go starts and ends the processes, and watch.go limits their time.
-//   - holder.go makes the calls, and offers.go the optional ones.
-//   - try.go refuses programs whose calls cannot be judged.
-//   - simulation.go and real_time.go wait for their results.
-//   - server.go answers the connections of a program, with own_commands.go, transaction.go, databases.go, subscribe.go
-//     and protocol.go.
+//   - holder.go makes the calls, and simulation.go and real_time.go wait for their results.
+//   - refuse.go refuses programs that cannot be judged.
+//   - server.go answers the connections of a program, with own_commands.go, databases.go, subscribe.go and protocol.go.
 //   - execute.go makes the commands steps of a run, unless guard.go rejects them.
-//   - upstream.go gives each connection a link (link.go) to the server, whose replies reply.go reads.
-//   - scripts.go and held_locks.go keep what outlives a run.
-//   - history.go and isolation.go keep runs independent.
-//   - own_clock.go notices timestamps, shifted_clock.go replaces them, and check_clock.go finds out whether they matter.
+//   - upstream.go gives each connection a link (link.go) to the server.
+//   - between_runs.go keeps the locks and scripts that outlive a run, and isolation.go keeps runs independent.
+//   - own_clock.go notices timestamps, replaces them, and finds out whether they matter.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 //
