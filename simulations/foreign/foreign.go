@@ -1,16 +1,15 @@
 // Package foreign builds a lock in any folder together with the judge. It rebuilds the lock's package for
 // each simulated process, because processes share no variables. Start with Lock.Build in this file.
 //
-//   - build_env.go prepares files that only the go command sees; go_command.go runs it, and progress.go follows it.
-//   - module.go writes the go.mod of the program, with workspace.go and vendor.go.
-//   - packages.go finds the packages of the lock, and refuses those that cannot be judged; type_check.go resolves their names.
+//   - build_env.go prepares files that only the go command sees, and runs it; progress.go follows it.
+//   - module.go writes the go.mod of the program, with workspace.go.
+//   - packages.go finds the packages of the lock, resolves their names, and refuses those that cannot be judged.
 //   - shared.go selects the packages that are compiled only once, such as large libraries.
-//   - other_client.go refuses locks for other Redis clients; refusal.go lists all causes of a refusal.
-//   - entrypoint.go finds the function New or Subject.
+//   - refusal.go lists all causes of a refusal, and refuses locks for other Redis clients.
+//   - entrypoint.go finds the function New or Subject, or a handler of the ticket shop.
 //   - state.go finds the package variables that can differ between processes.
-//   - rebuild.go writes a package for one process, with reinit.go, stand_in.go, paths.go and source.go.
-//   - program.go writes and builds the program; handler.go has its test for a handler of the ticket shop.
-//   - together.go builds one program for several locks.
+//   - rebuild.go writes a package for one process, with stand_in.go and source.go.
+//   - program.go writes and builds the program, for one lock or for several.
 //   - adapter.go builds a lock with any client as a program of its own.
 //
 // The rebuilt packages call package standin.
