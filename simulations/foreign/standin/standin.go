@@ -1,6 +1,6 @@
 // Package standin replaces some functions that a lock calls while it is judged. A client of its own would
-// leave the simulation, and os.Exit would not say where it was called. time.go makes timestamps differ, and
-// watch.go ends a process that makes no progress.
+// leave the simulation, and os.Exit would not say where it was called. time.go makes timestamps differ and
+// random delays repeat, and watch.go ends a process that makes no progress.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package standin
