@@ -12,6 +12,13 @@ import (
 	"redislocklab/simulations/internal/testlevel"
 )
 
+func TestVersionsAreThoseOfTheModule(t *testing.T) {
+	require.Len(t, Versions(), 4)
+	for _, version := range Versions() {
+		require.Contains(t, goMod, "\tgithub.com/"+version+"\n")
+	}
+}
+
 // The version of Redisson is that of its adapters.
 func TestVersionOfRedisson(t *testing.T) {
 	pom, err := os.ReadFile("../external/java/pom.xml")
