@@ -1,6 +1,6 @@
 // Package postgres checks the ticket shop on real PostgreSQL and Redis servers. It is a module of its own, so that the
 // lab does not depend on pgx. statements.go has the SQL that the pages show, and database.go runs it for the shop's
-// handlers, and payment.go for a wallet. replay_test.go repeats a run of the model. The folder server has a complete HTTP
+// handlers and for a wallet. replay_test.go repeats a run of the model. The folder server has a complete HTTP
 // handler to copy.
 //
 // "make check-postgres-tests" runs the tests. They start and remove their own servers on 127.0.0.1. They need Unix,
@@ -133,4 +133,41 @@ func (q queries) change(ctx context.Context, statement string, args ...any) (boo
 	}
 	rows, err := result.RowsAffected()
 	return rows > 0, err
+}
+
+// wallet is the shop.Wallet of one customer.
+type wallet struct {
+	pool *sql.DB
+	id   int64
+}
+
+func (w wallet) Transaction(ctx context.Context, work func(shop.WalletTx) error) error {
+	return inTransaction(ctx, w.pool, func(tx *sql.Tx) error { return work(walletTx{queries{db: tx}, w.id}) })
+}
+
+// walletTx implements shop.WalletTx with one statement for each method.
+type walletTx struct {
+	queries queries
+	wallet  int64
+}
+
+func (tx walletTx) AddOrder(ctx context.Context, id string) (bool, error) {
+	return tx.queries.change(ctx, addOrder, tx.wallet, id)
+}
+
+func (tx walletTx) RemoveOrder(ctx context.Context, id string) (bool, error) {
+	return tx.queries.change(ctx, removeOrder, tx.wallet, id)
+}
+
+func (tx walletTx) Debit(ctx context.Context, amount int) error {
+	ok, err := tx.queries.change(ctx, debit, tx.wallet, amount)
+	if err == nil && !ok {
+		return shop.ErrNoFunds
+	}
+	return err
+}
+
+func (tx walletTx) Credit(ctx context.Context, amount int) error {
+	_, err := tx.queries.change(ctx, credit, tx.wallet, amount)
+	return err
 }
