@@ -2,6 +2,11 @@ package shopcheck
 
 import (
 	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"sync"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -12,8 +17,7 @@ import (
 	"redislocklab/simulations/shop"
 )
 
-// Checkout is the function of the payment exercise. payment_model.go has its wallet and its provider, and
-// payment_customer.go sends its requests.
+// Checkout is the function of the payment exercise. payment_model.go has its wallet and its provider.
 type Checkout = func(context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment) error
 
 func payment() *Application {
@@ -103,4 +107,124 @@ func (c checkouts) run(run *appcheck.Run, start func(process int) any) {
 	if damage := customer.damage(c.funds, !c.givesUp); damage != "" {
 		run.Fail(damage)
 	}
+}
+
+// customer is the client of the handler. It repeats each request until that has an answer: nil or shop.ErrNoFunds.
+type customer struct {
+	wallet   *wallet
+	provider *provider
+	requests []*paymentRequest
+
+	mu        sync.Mutex // also for the fields of the requests
+	refused   []string   // orders
+	unpaid    []string   // orders that were confirmed before their payment
+	abandoned []*paymentRequest
+}
+
+type paymentRequest struct {
+	order          string
+	sent, answered bool
+	lastError      string
+}
+
+func (c *customer) plan(orders []string) (requests []*paymentRequest) {
+	for _, order := range orders {
+		requests = append(requests, &paymentRequest{order: order})
+	}
+	c.requests = append(c.requests, requests...)
+	return requests
+}
+
+// send tries a request after each of the waits, until it has an answer.
+func (c *customer) send(ctx context.Context, client *redis.Client, checkout Checkout, r *paymentRequest, waits []time.Duration) {
+	for _, wait := range waits {
+		time.Sleep(wait)
+		sent, answered := c.begin(r)
+		if answered {
+			return
+		}
+		if sent {
+			appcheck.Step(ctx, i18n.Sprintf("the client repeats order %s", r.order))
+		}
+		if c.record(r, checkout(ctx, client, c.wallet, c.provider, shop.Payment{OrderID: r.order, Amount: Price})) {
+			return
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.abandoned = append(c.abandoned, r)
+}
+
+// begin marks a request as sent, and returns its earlier state.
+func (c *customer) begin(r *paymentRequest) (sent, answered bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	sent, r.sent = r.sent, true
+	return sent, r.answered
+}
+
+// record notes the result of a try, and reports whether it is an answer.
+func (c *customer) record(r *paymentRequest, err error) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	switch {
+	case errors.Is(err, shop.ErrNoFunds):
+		c.refused = append(c.refused, r.order)
+	case err != nil:
+		r.lastError = err.Error()
+		return false
+	case !c.provider.hasPaid(r.order):
+		c.unpaid = append(c.unpaid, r.order)
+	}
+	r.answered = true
+	return true
+}
+
+// damage is books.damage, and also checks the answers.
+func (c *customer) damage(funds int, needsAnswers bool) string {
+	if len(c.unpaid) > 0 {
+		return i18n.Sprintf("order %s was confirmed, but had not been paid", c.unpaid[0])
+	}
+	settled := !slices.ContainsFunc(c.requests, func(r *paymentRequest) bool { return !r.answered })
+	damage := books{funds: funds, balance: c.wallet.balance, paid: c.provider.paid, refused: c.refused, settled: settled}.damage()
+	if damage == "" && needsAnswers && len(c.abandoned) > 0 {
+		r := c.abandoned[0]
+		return i18n.Sprintf("order %s never gets an answer; its last error is %s", r.order, strconv.Quote(r.lastError))
+	}
+	return damage
+}
+
+// Price is the amount of every order.
+const Price = 60
+
+// books is the money after a run of the payment.
+type books struct {
+	funds, balance int            // of the wallet, before and after
+	paid           map[string]int // by order
+	refused        []string       // the orders that got shop.ErrNoFunds
+	settled        bool           // every request has an answer
+}
+
+// damage says what is wrong with the books, in the language of the output; "": nothing. A debit without its payment is
+// no damage until the books are settled, because a process can crash between the two.
+func (b books) damage() string {
+	paid, debited := 0, b.funds-b.balance
+	for _, order := range slices.Sorted(maps.Keys(b.paid)) {
+		if b.paid[order] != Price {
+			return i18n.Sprintf("order %s costs %d, but %d was paid, and %d debited", order, Price, b.paid[order], debited)
+		}
+		paid += Price
+	}
+	for _, order := range b.refused {
+		if b.paid[order] > 0 {
+			return i18n.Sprintf("order %s was refused for lack of funds, but paid", order)
+		}
+	}
+	switch {
+	case paid > debited || b.settled && paid < debited:
+		return i18n.Sprintf("%d was paid, but %d debited", paid, debited)
+	case len(b.refused) > 0 && b.balance >= Price:
+		return i18n.Sprintf("order %s was refused, although the balance is %d", b.refused[0], b.balance)
+	}
+	return ""
 }

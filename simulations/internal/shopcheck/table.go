@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -14,6 +15,7 @@ import (
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
+	"redislocklab/simulations/trace"
 )
 
 // Handlers returns the rows of the table in the shop's lesson.
@@ -123,3 +125,43 @@ func find[T any](variable, name string, all []T, nameOf func(T) string) (found T
 	}
 	return found, i18n.Errorf("%s must be one of: %s", variable, strings.Join(names, ", "))
 }
+
+// Mark is what the lesson's table says about a handler in a situation.
+type Mark int
+
+const (
+	Right         Mark = iota // in every run that was tried
+	SoldTwice                 // in the simplest run that damages the data
+	NotSold                   // in that run, the ticket has left the stock, and no buyer has it
+	NotApplicable             // the fault is one of Redis, which the handler does not use
+)
+
+// String returns the text of a cell, in the language of the output.
+func (m Mark) String() string {
+	return [...]string{Right: "✅", SoldTwice: i18n.Text("twice"), NotSold: i18n.Text("unsold"), NotApplicable: "–"}[m]
+}
+
+// ExploreCell is Explore for a cell of the table, and also returns its mark.
+func ExploreCell(t *testing.T, h Handler, s Situation) (appcheck.Result, Mark, error) {
+	result, err := Explore(t, h, s)
+	usesRedis := slices.ContainsFunc(result.Trace, func(e trace.Event) bool { return e.Kind == trace.Carried })
+	switch {
+	case err != nil:
+		return result, Right, err
+	case s.Bounds.Kinds == appcheck.Failover && !usesRedis:
+		return result, NotApplicable, nil
+	case result.Failure == "":
+		return result, Right, nil
+	}
+	mark := NotSold
+	s.observe = func(o Outcome) {
+		if s.oversold(o) {
+			mark = SoldTwice
+		}
+	}
+	_, err = Replay(t, h, s, result.Schedule)
+	return result, mark, err
+}
+
+// oversold reports whether a ticket has two buyers, or has a buyer and is still for sale.
+func (s Situation) oversold(o Outcome) bool { return len(o.Tickets)+max(o.Stock, 0) > s.Stock }
