@@ -7,6 +7,7 @@ package beyond
 
 import (
 	"slices"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -14,6 +15,9 @@ import (
 	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/beyond/native"
 	"redislocklab/simulations/beyond/quorum"
+	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/world"
 )
@@ -44,3 +48,84 @@ func Columns() []locks.Subject { return slices.Concat(simulations.Stages(), Subj
 
 // Rows returns all races: those of package simulations, and those of Scenarios.
 func Rows() []world.Scenario { return slices.Concat(simulations.Scenarios(), Scenarios()) }
+
+// ttl is the lease in every scenario.
+const ttl = 10 * time.Second
+
+// Scenarios returns the races that only fenced and quorum can take part in.
+func Scenarios() []world.Scenario { return slices.Clone(scenarios) }
+
+// In these races, Breaks considers only fenced and quorum.
+var scenarios = course.Add([]course.Race{
+	{Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost, Breaks: "fenced",
+		What: i18n.Mark("a failover loses the lock and the counter of its fencing tokens")},
+	{Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
+		What: i18n.Mark("a node crashes, and the lock continues with the others")},
+	{Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty, Breaks: "quorum",
+		What: i18n.Mark("a node loses its keys, and restarts before the lease ends")},
+	{Name: "restart-late", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
+		What: i18n.Mark("the same, but the node stays down for longer than any TTL")},
+	{Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump, Breaks: "quorum",
+		What: i18n.Mark("the clock of a node jumps, and a lease ends too early there")},
+}...)
+
+// The failover loses the lock and the counter of its tokens, so that the same token is issued twice.
+func fenceLost(w *world.World) {
+	a, b := w.A, w.B
+	w.Redis[0].Detach()
+	a.TryLock(ttl)
+	w.MustOwn(a)
+	w.Redis[0].Failover()
+	b.TryLock(ttl)
+	b.Write()
+	a.Write()
+}
+
+// One of three nodes crashes while A works, and is still down when B tries.
+func nodeDown(w *world.World) {
+	a, b := w.A, w.B
+	a.TryLock(ttl)
+	w.MustOwn(a)
+	w.Redis[0].Crash()
+	b.TryLock(ttl)
+	w.Check(judge.Honest)
+	w.Advance(ttl + ttl/2)
+	w.MustKeep(a) // A renews the lease on the other nodes
+	a.Unlock()
+	b.TryLock(ttl)
+	w.MustOwn(b)
+}
+
+// A holds nodes 1 and 2. Node 2 restarts without its keys, and B acquires nodes 2 and 3.
+func restartEmpty(w *world.World) {
+	lockTwoNodes(w)
+	w.Redis[1].Crash()
+	w.Redis[1].Restart()
+	w.B.TryLock(ttl)
+}
+
+// The same, but node 2 stays down for longer than the lease. A has been told of the loss by then.
+func restartLate(w *world.World) {
+	lockTwoNodes(w)
+	w.Redis[1].Crash()
+	w.Advance(ttl + time.Second)
+	w.Redis[1].Restart()
+	w.B.TryLock(ttl)
+	w.MustOwn(w.B)
+}
+
+// A holds nodes 1 and 2. The clock of node 2 jumps past the end of the lease.
+func clockJump(w *world.World) {
+	lockTwoNodes(w)
+	w.Redis[1].JumpClock(ttl)
+	w.B.TryLock(ttl)
+}
+
+// lockTwoNodes lets A acquire the lock on nodes 1 and 2, while node 3 is down.
+func lockTwoNodes(w *world.World) {
+	w.Redis[2].Crash()
+	w.A.TryLock(ttl)
+	w.MustOwn(w.A)
+	w.Redis[2].Restart()
+	w.Advance(time.Second)
+}

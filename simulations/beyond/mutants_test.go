@@ -1,9 +1,13 @@
 package beyond_test
 
 import (
+	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -59,4 +63,94 @@ func TestMutantsAreDetected(t *testing.T) {
 			require.Contains(t, output, "Test/"+test, "it failed for another reason")
 		})
 	}
+}
+
+const (
+	beyondPath = "redislocklab/simulations/beyond"
+	suitePath  = beyondPath + "/mutants"
+)
+
+// suite is a test package. It runs the tests of locks on copies of these locks. All its files exist only in an overlay.
+type suite struct {
+	t              *testing.T
+	folder         string            // of the copies
+	overlay        map[string]string // path in the folder of this package -> copy
+	imports, calls string
+}
+
+func newSuite(t *testing.T) *suite {
+	return &suite{t: t, folder: t.TempDir(), overlay: map[string]string{}}
+}
+
+// addCopy copies a lock, and the tests of pkg. "." has the tests that get the lock from package beyond.
+func (s *suite) addCopy(name, lock, pkg string) {
+	target := path.Join(suitePath, name)
+	imports := []string{strconv.Quote(path.Join(beyondPath, lock)), strconv.Quote(path.Join(target, lock))}
+	if pkg == "." {
+		imports = append(imports, strconv.Quote(beyondPath), strconv.Quote(target))
+		s.copyFiles(".", name, false, imports)
+	}
+	s.copyFiles(lock, path.Join(name, lock), false, nil)
+	s.copyFiles(pkg, path.Join(name, "tests"), true, imports)
+	s.imports += fmt.Sprintf("import %s %q\n", name, path.Join(target, "tests"))
+}
+
+// addTest adds a test of a copy.
+func (s *suite) addTest(name, test string) {
+	s.calls += fmt.Sprintf("\tt.Run(%q, %s.%s)\n", name+"."+test, name, test)
+}
+
+// copyFiles copies the tests of a folder, or all other files. In the copy, tests are ordinary files, so that they can be
+// imported.
+func (s *suite) copyFiles(from, to string, tests bool, replace []string) {
+	entries, err := os.ReadDir(from)
+	require.NoError(s.t, err)
+	for _, entry := range entries {
+		name, isTest := strings.CutSuffix(entry.Name(), "_test.go")
+		if entry.IsDir() || isTest != tests || strings.HasPrefix(name, "mutants") {
+			continue
+		}
+		if isTest {
+			name += ".go"
+		}
+		text, err := os.ReadFile(filepath.Join(from, entry.Name()))
+		require.NoError(s.t, err)
+		s.write(path.Join(to, name), strings.NewReplacer(replace...).Replace(string(text)))
+	}
+}
+
+// edit replaces a text that the file contains once.
+func (s *suite) edit(file, old, new string) {
+	text, err := os.ReadFile(s.overlay[file])
+	require.NoError(s.t, err)
+	require.Equal(s.t, 1, strings.Count(string(text), old), "%s does not contain once:\n%s", file, old)
+	s.write(file, strings.Replace(string(text), old, new, 1))
+}
+
+func (s *suite) write(file, text string) {
+	if s.overlay[file] == "" {
+		s.overlay[file] = filepath.Join(s.folder, fmt.Sprint(len(s.overlay), path.Ext(file)))
+	}
+	require.NoError(s.t, os.WriteFile(s.overlay[file], []byte(text), 0o644))
+}
+
+// build returns the test binary. The compiler does not optimize the copies, because that would take most of the time.
+func (s *suite) build() (binary string) {
+	s.write("mutants_test.go", "package mutants\n\nimport \"testing\"\n"+s.imports+"\nfunc Test(t *testing.T) {\n"+s.calls+"}\n")
+	replace := map[string]string{}
+	for file, with := range s.overlay {
+		path, err := filepath.Abs(filepath.Join("mutants", file))
+		require.NoError(s.t, err)
+		replace[path] = with
+	}
+	overlay, err := json.Marshal(map[string]any{"Replace": replace})
+	require.NoError(s.t, err)
+	file := filepath.Join(s.folder, "overlay.json")
+	require.NoError(s.t, os.WriteFile(file, overlay, 0o644))
+
+	binary = filepath.Join(s.folder, "mutants.test")
+	output, err := exec.CommandContext(s.t.Context(), "go", "test", "-c", "-o", binary, "-vet=off", "-overlay", file,
+		"-gcflags="+suitePath+"/...=-N -l -dwarf=false", suitePath).CombinedOutput()
+	require.NoError(s.t, err, "a mutant does not compile:\n%s", output)
+	return binary
 }
