@@ -14,6 +14,7 @@ import (
 	"redislocklab/simulations/bubble"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/labrules"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
@@ -59,7 +60,7 @@ func TestEveryRuleRecordsItsCalls(t *testing.T) {
 	subject := locks.Subject{Name: "panicsAtOnce", New: func(client redis.UniversalClient, name string) locks.Locker {
 		return panicsAtOnce{simulations.Stages()[4].New(client, name).(locks.LossNotifier)}
 	}}
-	for _, rule := range slices.Concat(contract.Rules(subject), contract.HandoffRules(), contract.RenewalRules()) {
+	for _, rule := range slices.Concat(contract.Rules(subject), contract.HandoffRules(), labrules.Renewal.([]contract.Rule)) {
 		require.Regexp(t, `ock\(\)`, problemOf(t, rule, subject).Calls, rule.Name)
 	}
 }
