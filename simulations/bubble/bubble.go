@@ -132,7 +132,8 @@ func (r *run) finish(t *testing.T) error {
 	t.Helper()
 	runs.Delete(r.guard.Bubble())
 	panicked := r.guard.Panicked
-	if r.guard.Failed || r.returned && r.test.Failed() {
+	returnedWithFailure := r.returned && r.test.Failed()
+	if r.guard.Failed || returnedWithFailure {
 		t.FailNow()
 	}
 	if r.ignoresLeaks && r.returned {

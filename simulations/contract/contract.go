@@ -287,6 +287,7 @@ func (rt *ruleTest) keys() []string {
 			return true
 		}
 		ttl, kind := rt.observer.PTTL(rt.ctx, key).Val(), rt.observer.Type(rt.ctx, key).Val()
-		return kind == "none" || ttl > 0 && key != rt.key()
+		otherKeyThatExpires := ttl > 0 && key != rt.key()
+		return kind == "none" || otherKeyThatExpires
 	})
 }

@@ -160,7 +160,8 @@ func unsupported(m *miniredis.Miniredis, command string, args []string) string {
 
 // recordErrors notices the errors with which the server refuses a part of a command that it knows.
 func (l *commandLog) recordErrors(cmds []redis.Cmder, err error) {
-	if err == nil || errors.Is(err, redis.Nil) && len(cmds) == 1 {
+	onlyNil := len(cmds) == 1 && errors.Is(err, redis.Nil)
+	if err == nil || onlyNil {
 		return
 	}
 	l.mu.Lock()

@@ -49,18 +49,20 @@ type scripts struct {
 // command. Commands that a running script calls are recorded.
 func (s *Server) handleScript(peer *server.Peer, command string, args []string) (handled bool) {
 	scripts := s.scripts
+	aboutScripts := strings.HasPrefix(command, "EVAL") || command == "SCRIPT"
 	switch {
 	case peer.ClientName == internalPeer:
 		return false
 	case calledByScript(peer):
 		scripts.record(peer, command, args, s.Server().IsReadOnlyCommand(command))
 		return command == "PUBLISH" && s.publish(peer, args)
-	case !strings.HasPrefix(command, "EVAL") && command != "SCRIPT" || len(args) == 0:
+	case !aboutScripts || len(args) == 0:
 		return false
 	}
 	scripts.mu.Lock()
 	defer scripts.mu.Unlock()
-	if command != "EVAL" && command != "EVALSHA" || !s.singleCommand.Load() || inTransactionOrOtherDatabase(peer) {
+	cacheable := command == "EVAL" || command == "EVALSHA"
+	if !cacheable || !s.singleCommand.Load() || inTransactionOrOtherDatabase(peer) {
 		s.loadScripts(peer)
 		return false
 	}
@@ -210,7 +212,8 @@ func inTransaction(peer *server.Peer) bool {
 }
 
 func inTransactionOrOtherDatabase(peer *server.Peer) bool {
-	return inTransaction(peer) || peer.Ctx != nil && contextField(peer, "selectedDB").Int() != 0
+	inOtherDatabase := peer.Ctx != nil && contextField(peer, "selectedDB").Int() != 0
+	return inTransaction(peer) || inOtherDatabase
 }
 
 // contextField returns an unexported field of what miniredis keeps for a connection.

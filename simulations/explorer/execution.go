@@ -59,7 +59,8 @@ func (x *execution) enabled() (plain []string) {
 	var faulty, justPaused []string
 	starts := false
 	for _, a := range x.view.Actors {
-		if a.Dead || starts && x.symmetryReduction && notStarted(a) {
+		symmetric := starts && x.symmetryReduction && notStarted(a)
+		if a.Dead || symmetric {
 			continue
 		}
 		starts = starts || notStarted(a)

@@ -135,8 +135,9 @@ func sleeps(a world.ProcessView) bool { return blocked(a) && a.Awaits == 0 }
 // watchdog may take some time while another program runs. If processes cannot wait for the lock, the
 // other programs may also have ended, or not have started: their runs need a renewal too.
 func (x *execution) delayedByTime(a world.ProcessView) bool {
+	mayStartLater := notStarted(a) && !x.lock.Waits
 	switch {
-	case a.Stopped || !canStep(a) || notStarted(a) && !x.lock.Waits:
+	case a.Stopped || !canStep(a) || mayStartLater:
 		return false
 	case a.Steps[0] != world.Write || !x.lock.Renews || worked(a, x.view.Now, x.lock):
 		return true

@@ -183,7 +183,8 @@ type progress struct {
 // goOn reports the progress now and then, and returns false if the caller stops the exploration.
 func (e *explorer) goOn() bool {
 	p := &e.progress
-	if p.goOn == nil || time.Since(p.reported) <= reportEvery && !e.findAll {
+	isDue := e.findAll || time.Since(p.reported) > reportEvery
+	if p.goOn == nil || !isDue {
 		return true
 	}
 	p.reported = time.Now()

@@ -64,7 +64,9 @@ func (e *explorer) followPath(x *execution, item frontierItem) (r result) {
 	r.start = e.state(x)
 	r.violates = e.violates(x)
 	switch expected := item.From; {
-	case x.Broken() != nil || !complete || expected != nil && !x.offers(expected.Choices):
+	case x.Broken() != nil || !complete:
+		r.diverged = true
+	case expected != nil && !x.offers(expected.Choices):
 		r.diverged = true
 	case expected != nil && !e.stateMismatch && r.start != expected.State:
 		r.diverged, r.stateMismatch = true, true

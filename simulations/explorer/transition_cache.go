@@ -35,7 +35,9 @@ func (s state) transitionKey(step string) digest {
 		default: // for the promise that only one process is in the critical section
 			text = append(text, bit(p.inside && !p.paused), bit(p.givesBack))
 		}
-		otherWaits = otherWaits || i != process && p.waits // the judge measures how long a lock is free for a waiter
+		if i != process && p.waits {
+			otherWaits = true // the judge measures how long a lock is free for a waiter
+		}
 	}
 	return digestOf(append(text, bit(otherWaits)))
 }

@@ -83,7 +83,8 @@ func (e *explorer) record(item frontierItem, r result) {
 
 func (e *explorer) addResult(j *job) {
 	e.record(j.frontierItem, j.result)
-	e.resumedAfterEnd = e.resumedAfterEnd || j.result.resumedAfterEnd && e.mergeStates && !e.keepFinishedHistory
+	lacksHistory := j.result.resumedAfterEnd && e.mergeStates && !e.keepFinishedHistory
+	e.resumedAfterEnd = e.resumedAfterEnd || lacksHistory
 	e.nondeterministic = e.nondeterministic || j.runs > 1
 	e.cutShort = e.cutShort || j.result.cutShort
 	for _, v := range j.result.violations {

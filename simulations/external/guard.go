@@ -62,7 +62,9 @@ func changesWholeServer(command []string) string {
 		return fmt.Sprintf("%s %.20s", name, args[0])
 	}
 	for _, arg := range args[1:] {
-		if name == "copy" && strings.EqualFold(arg, "db") || name == "sort" && strings.EqualFold(arg, "store") {
+		copiesToDatabase := name == "copy" && strings.EqualFold(arg, "db")
+		storesSorted := name == "sort" && strings.EqualFold(arg, "store")
+		if copiesToDatabase || storesSorted {
 			return name + " " + arg
 		}
 	}

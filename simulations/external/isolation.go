@@ -232,7 +232,8 @@ func (p *Program) ForgetOwnError() { p.isolation.ownError.Store(false) }
 func (p *Program) Isolate() bool {
 	i := &p.isolation
 	i.mu.Lock()
-	stricter := i.reuse < reuseClean || i.differs || i.reuse == reuseClean && p.HadOwnError()
+	failedDespiteCleanRuns := i.reuse == reuseClean && p.HadOwnError()
+	stricter := i.reuse < reuseClean || i.differs || failedDespiteCleanRuns
 	if stricter {
 		i.reuse, i.differs, i.sends = i.reuse+1, false, nil
 	}

@@ -56,7 +56,8 @@ func (c *ownClock) observe(command, argument string, shift shift) string {
 			c.first = text
 		}
 		c.read = c.read || text != c.first
-		if c.value == "" || !c.bare && text == argument {
+		firstBare := !c.bare && text == argument
+		if c.value == "" || firstBare {
 			c.value, c.command, c.bare = argument, strings.ToUpper(command), text == argument
 		}
 		return shift(text)

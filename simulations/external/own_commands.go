@@ -170,6 +170,7 @@ type transaction struct {
 func (c *connection) answerInTransaction(name string, command []string) {
 	answer := func(value any) { write(c.out, value, c.version) }
 	end := func() { c.multi, c.transactions = nil, c.transactions+1 }
+	answeredOnlyByLab := isOwn(command) && name != "ping" && name != "info"
 	switch {
 	case c.multi == nil && name == "multi":
 		c.multi = new(transaction)
@@ -189,7 +190,7 @@ func (c *connection) answerInTransaction(name string, command []string) {
 	case name == "exec":
 		c.forward(&request{commands: c.multi.commands, transaction: true})
 		end()
-	case isSubscription(name) || isOwn(command) && name != "ping" && name != "info":
+	case isSubscription(name) || answeredOnlyByLab:
 		c.multi.failed = true
 		answer(c.process.reject(i18n.Sprintf("the program sends %s after MULTI, which the lab does not support", strings.ToUpper(name))))
 	default:

@@ -184,7 +184,8 @@ func (p *process) forward(r *request) reply {
 		return runIsOver
 	}
 	p.scripts.insertTexts(r)
-	for p.inCall.Load() || p.inRealTime.Load() || p.inRun.Load() && p.disconnected.Load() {
+	disconnectedInRun := func() bool { return p.inRun.Load() && p.disconnected.Load() }
+	for p.inCall.Load() || p.inRealTime.Load() || disconnectedInRun() {
 		if !p.inCall.Load() {
 			p.locks.setRenewed()
 			select {

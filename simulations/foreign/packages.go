@@ -107,7 +107,8 @@ func (env *buildEnv) packages(ctx context.Context, judge *judgePackages, number 
 	}
 	p := &packages{judgePackages: judge, number: number, manual: env.Relative(filepath.Join(env.Root, manual))}
 	list = slices.DeleteFunc(list, func(next *listedPackage) bool {
-		return next.Standard || judge.all[next.ImportPath] != nil && !env.isLock(next)
+		ofJudge := judge.all[next.ImportPath] != nil && !env.isLock(next)
+		return next.Standard || ofJudge
 	})
 	shared := env.sharedPackages(list)
 	for _, next := range list {
@@ -137,7 +138,8 @@ func (env *buildEnv) packages(ctx context.Context, judge *judgePackages, number 
 }
 
 func (env *buildEnv) isLock(p *listedPackage) bool {
-	return p.Dir == env.Folder || p.Dir == "" && p.ImportPath == "."
+	unresolved := p.Dir == "" && p.ImportPath == "."
+	return p.Dir == env.Folder || unresolved
 }
 
 // listLock lists the lock's package after its dependencies. It omits them if the lock imports only packages of the judge,

@@ -204,7 +204,8 @@ func BuildTogether(ctx context.Context, temp string, locks []Lock) ([]Program, e
 		return programs, ctx.Err()
 	}
 	err := link(ctx, path, parts)
-	if refusal := new(Refusal); errors.As(err, &refusal) || err == nil && !starts(ctx, path) {
+	failsToStart := err == nil && !starts(ctx, path)
+	if refusal := new(Refusal); errors.As(err, &refusal) || failsToStart {
 		return make([]Program, len(locks)), ctx.Err()
 	}
 	return programs, err

@@ -58,7 +58,8 @@ func (env *buildEnv) sharedPackages(list []*listedPackage) packageSet {
 func neverShared(list []*listedPackage, all packageSet) packageSet {
 	needed := packageSet{}
 	for i, p := range list {
-		if i == len(list)-1 || !isPartOfClient(p.ImportPath) && slices.ContainsFunc(p.Imports, isClient) {
+		usesClient := !isPartOfClient(p.ImportPath) && slices.ContainsFunc(p.Imports, isClient)
+		if i == len(list)-1 || usesClient {
 			needed[p.ImportPath] = p
 		}
 	}
@@ -112,7 +113,11 @@ func (env *buildEnv) obstacle(p *listedPackage) string {
 // isOfProject reports whether a package is in the lock's module, or in one that is in a folder next to it.
 func (env *buildEnv) isOfProject(p *listedPackage) bool {
 	m := p.Module
-	return m == nil || m.Main || m.Replace != nil && m.Replace.Version == "" && !env.libraries[m.Path]
+	if m == nil || m.Main {
+		return true
+	}
+	inFolder := m.Replace != nil && m.Replace.Version == ""
+	return inFolder && !env.libraries[m.Path]
 }
 
 func isInternal(path string) bool { return slices.Contains(strings.Split(path, "/"), "internal") }

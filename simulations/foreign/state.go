@@ -158,11 +158,14 @@ func (c *rebuiltPackage) varies(value ast.Node) (varies bool) {
 			if literal, ok := n.Fun.(*ast.FuncLit); ok {
 				varies = varies || c.varies(literal.Body)
 			} else if !c.isLocal(n.Fun) {
-				varies = varies || !fun.IsType() && !fun.IsBuiltin() && !slices.Contains(deterministic, c.functionName(n.Fun))
+				isDeterministic := fun.IsType() || fun.IsBuiltin() || slices.Contains(deterministic, c.functionName(n.Fun))
+				varies = varies || !isDeterministic
 			}
 		case *ast.Ident:
-			v, ok := c.info.Uses[n].(*types.Var)
-			varies = varies || ok && (c.mutableVars[v] || v.Pkg() != c.types && !immutable(v.Type()))
+			if v, ok := c.info.Uses[n].(*types.Var); ok {
+				mutableElsewhere := v.Pkg() != c.types && !immutable(v.Type())
+				varies = varies || c.mutableVars[v] || mutableElsewhere
+			}
 		}
 		return !varies
 	})

@@ -30,11 +30,15 @@ type column struct {
 
 // inRealTime reports whether the race runs on a real server.
 func (c column) inRealTime(race world.Scenario) bool {
-	return c.needsServer || c.program != nil && c.program.inRealTime(race)
+	programNeedsServer := c.program != nil && c.program.inRealTime(race)
+	return c.needsServer || programNeedsServer
 }
 
 // renewsLease reports whether the library renews the lease without a call by the holder.
-func (c column) renewsLease() bool { return c.renews || c.program != nil && c.program.renews }
+func (c column) renewsLease() bool {
+	programRenews := c.program != nil && c.program.renews
+	return c.renews || programRenews
+}
 
 // columns returns the libraries in Go.
 func columns() []column {

@@ -81,7 +81,8 @@ func (p *program) start(t, owner *testing.T) {
 
 // inRealTime reports whether the race needs a real server: the simulated clock does not advance while a program sleeps.
 func (p *program) inRealTime(race world.Scenario) bool {
-	return race.Waits || p.renews && race.Name != "resent" // which takes no simulated time
+	needsRenewals := p.renews && race.Name != "resent" // which takes no simulated time
+	return race.Waits || needsRenewals
 }
 
 func (p *program) run(t *testing.T, race world.Scenario) verdict.Report {

@@ -121,7 +121,8 @@ func (g *Graph[S]) NextBatch(size int) (batch []Item[S]) {
 	for len(batch) < size && len(g.frontier) > 0 {
 		next := g.frontier[0]
 		nothingCheaper := g.violating != nil && next.cost > g.violating.cost && next.level == g.highestLevel
-		if nothingCheaper || len(batch) > 0 && next.cost/secondWeight != batch[0].cost/secondWeight {
+		forLaterBatch := len(batch) > 0 && next.cost/secondWeight != batch[0].cost/secondWeight
+		if nothingCheaper || forLaterBatch {
 			return batch
 		}
 		heap.Pop(&g.frontier)
@@ -206,7 +207,9 @@ func (g *Graph[S]) Unexplored(t Transition[S], item Item[S]) string {
 	var steps []string
 	faults := 0 // of these steps
 	for _, c := range t.Choices {
-		if n != nil && n.edge(c.Step).known || len(steps) > 0 && c.Faults != faults {
+		explored := n != nil && n.edge(c.Step).known
+		otherFaults := len(steps) > 0 && c.Faults != faults
+		if explored || otherFaults {
 			continue
 		}
 		if _, known := g.options.Predict(t.State, c.Step); !known {

@@ -220,8 +220,9 @@ func (b books) damage() string {
 			return i18n.Sprintf("order %s was refused for lack of funds, but paid", order)
 		}
 	}
+	debitedTooMuch := b.settled && paid < debited
 	switch {
-	case paid > debited || b.settled && paid < debited:
+	case paid > debited || debitedTooMuch:
 		return i18n.Sprintf("%d was paid, but %d debited", paid, debited)
 	case len(b.refused) > 0 && b.balance >= Price:
 		return i18n.Sprintf("order %s was refused, although the balance is %d", b.refused[0], b.balance)
