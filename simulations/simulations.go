@@ -1,18 +1,46 @@
 // Package simulations defines the races, one in each file, with the locks that break in it. Play runs a race on a
 // lock. Package world executes the steps of a race. Start with this file; then read misdelete.go or any other race,
-// staircase.go (the list of the races) and stages.go.
+// and staircase.go (the list of the races).
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package simulations
 
 import (
+	"path"
+	"slices"
+	"strings"
 	"testing"
 
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
+	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
+	setnx "redislocklab/stage1_setnx"
+	ownertoken "redislocklab/stage2_owner_token"
+	lua "redislocklab/stage3_lua"
+	blocking "redislocklab/stage4_blocking"
+	renewal "redislocklab/stage5_renewal"
 )
+
+// ttl is the lease in every race.
+const ttl = world.TTL
+
+// Stages returns the locks of the five lessons, in order.
+func Stages() []locks.Subject {
+	return []locks.Subject{
+		{Name: "stage1_setnx", New: func(c redis.UniversalClient, n string) locks.Locker { return setnx.New(c, n) }},
+		{Name: "stage2_owner_token", New: func(c redis.UniversalClient, n string) locks.Locker { return ownertoken.New(c, n) }},
+		{Name: "stage3_lua", New: func(c redis.UniversalClient, n string) locks.Locker { return lua.New(c, n) }},
+		{Name: "stage4_blocking", New: func(c redis.UniversalClient, n string) locks.Locker { return blocking.New(c, n) }},
+		{Name: "stage5_renewal", New: func(c redis.UniversalClient, n string) locks.Locker { return renewal.New(c, n) }},
+	}
+}
 
 // Play runs a race with the subject's lock and reports the verdict. If the race has a fault at an
 // unspecified command of a call, Play runs it once for each command of the call, until a run breaks
@@ -41,5 +69,83 @@ func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...judge.I
 	return NewRunner(subject).Play(t, s, also...)
 }
 
-// ttl is the lease in every race.
-const ttl = world.TTL
+// Runner runs many races on one lock. It runs the preflight checks only once, because they take longer than most races.
+// It is not safe for concurrent use.
+type Runner struct {
+	subject   locks.Subject
+	preflight *preflight.Result // nil before the first race
+}
+
+// NewRunner returns a Runner. It does not run the lock yet.
+func NewRunner(subject locks.Subject) *Runner { return &Runner{subject: subject} }
+
+// Play is like the function Play.
+func (r *Runner) Play(t *testing.T, s world.Scenario, also ...judge.Invariant) verdict.Report {
+	t.Helper()
+	if r.preflight == nil {
+		r.preflight = new(preflight.Check(t, r.subject))
+	}
+	if r.preflight.Said != nil {
+		return *r.preflight.Said
+	}
+	subject := r.preflight.Adapt(r.subject)
+	if s.OneProcess {
+		subject = inOneProcess(subject)
+	}
+	promises := append([]judge.Invariant{s.About}, also...)
+	var problem *bubble.Problem
+	report := verdict.RunRace(s, func(run func(*world.World)) {
+		problem = embedded.Run(t, subject, 3, promises, run)
+	})
+	if problem != nil {
+		return verdict.OfProblem(problem)
+	}
+	return report
+}
+
+// inOneProcess returns the lock for a run in which A and B use the same copy of its package.
+func inOneProcess(subject locks.Subject) locks.Subject {
+	as := subject.As
+	if as == nil {
+		return subject
+	}
+	var first locks.Subject
+	subject.As = func(process int) locks.Subject {
+		switch process {
+		case 0:
+			first = as(0)
+			return first
+		case 1:
+			return first
+		}
+		return as(process)
+	}
+	return subject
+}
+
+// FindScenario returns the race with that name. The error lists all names.
+func FindScenario(name string, scenarios []world.Scenario) (world.Scenario, error) {
+	var known []string
+	for _, s := range scenarios {
+		if s.Name == name {
+			return s, nil
+		}
+		known = append(known, s.Name)
+	}
+	return world.Scenario{}, i18n.Errorf("there is no race %q; RACE is one of:\n  %s", name, strings.Join(known, "\n  "))
+}
+
+// FindSubject returns the lock with that name. A stage can be given by its number ("2" or "stage2"), and the lock
+// of an article without the name of the article ("setnx-expire"). The error lists all names.
+func FindSubject(name string, subjects []locks.Subject) (locks.Subject, error) {
+	var known []string
+	for _, s := range subjects {
+		stage, _, _ := strings.Cut(s.Name, "_")
+		if slices.Contains([]string{s.Name, path.Base(s.Name), stage, strings.TrimPrefix(stage, "stage")}, name) {
+			return s, nil
+		}
+		known = append(known, s.Name)
+	}
+	return locks.Subject{}, i18n.Errorf("there is no lock %q; STAGE is a number from 1 to 5, or one of:\n  %s",
+		name, strings.Join(known, "\n  "))
+}
