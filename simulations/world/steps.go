@@ -1,12 +1,14 @@
 package world
 
 import (
+	"context"
 	"slices"
 	"time"
 
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
 )
 
@@ -130,3 +132,79 @@ func (s *Steps) Hesitates(h *judge.Holder) bool {
 
 // Excuses reports whether a process is paused: no lock can reach it then.
 func (s *Steps) Excuses(h *judge.Holder) bool { return h.Stopped }
+
+// deadline is when the client gives up a command that the caller of Steps delays; 0: never. In the critical section
+// a process works, so a command of its watchdog is delayed by the network. Otherwise the process itself waits for
+// the command. It counts as paused then, for any time, and has not sent the command.
+func (w *World) deadline(s *sim.Step) time.Duration {
+	a := w.actorOf(s.Process)
+	if s.ReadTimeout == 0 || !a.holder.Inside || a.holder.Stopped {
+		return 0
+	}
+	return max(s.Since, a.holder.Entered, a.pausedUntil) + s.ReadTimeout
+}
+
+// nextDeadline is the next deadline of a command; 0: there is none.
+func (w *World) nextDeadline() (next time.Duration) {
+	for _, s := range w.runtime.PendingSteps() {
+		if d := w.deadline(s); d > 0 && (next == 0 || d < next) {
+			next = d
+		}
+	}
+	return next
+}
+
+// Process is an Actor as its program sees it. See World.ByStep.
+type Process struct {
+	actor *Actor
+	token *sim.RunToken
+}
+
+// Waits reports whether its lock has Lock(ctx, ttl).
+func (p *Process) Waits() bool {
+	_, waits := p.actor.lock.(locks.Waiter)
+	return waits
+}
+
+// StartsLate reports whether its first request will be late, on the only server of the lock. A program that
+// has learned this may act differently, so it becomes part of the history.
+func (p *Process) StartsLate() bool {
+	process := p.actor.process
+	if !process.StartsLate() || len(process.Clients) > 1 {
+		return false
+	}
+	process.AddToHistory(p.actor.world.now(), "", "starts late")
+	return true
+}
+
+// Inside reports whether it is in the critical section.
+func (p *Process) Inside() bool { return p.actor.holder.Inside }
+
+// TryLock tries to acquire the lock once.
+func (p *Process) TryLock(ttl time.Duration) error {
+	return p.actor.tryLock(p.token, p.actor.world.clock.argument(ttl))
+}
+
+// Lock waits for the lock, for at most timeLimit.
+func (p *Process) Lock(ttl, timeLimit time.Duration) error {
+	clock := p.actor.world.clock
+	return p.actor.waitLock(p.token, clock.argument(ttl), clock.Scaled(timeLimit))
+}
+
+// Write changes the protected resource, if the process is in the critical section. Call it once at most.
+func (p *Process) Write() {
+	p.actor.write(p.token)
+	p.actor.wrote = true
+}
+
+// Unlock releases the lock. A lock with Lock(ctx, ttl) gets a context that has ended, as if it were that of
+// the wait: it must release all the same.
+func (p *Process) Unlock() error {
+	ctx := p.actor.ctx
+	if p.Waits() {
+		ended, cancel := context.WithCancel(ctx)
+		cancel()
+		ctx = ended
+	}
+	return p.actor.unlock(p.token, ctx)
+}
