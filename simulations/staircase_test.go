@@ -2,7 +2,6 @@ package simulations_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -59,7 +58,7 @@ func TestRacesAreComplete(t *testing.T) {
 		require.NotEmpty(t, course.Races[race.Name].Cost, "%s has no Cost", race.Name)
 	}
 	for _, race := range course.Races {
-		for _, lock := range strings.Fields(race.Breaks) {
+		for _, lock := range race.Breaks {
 			require.True(t, lock == "articles" || race.Verdict(lock) == verdict.Broken, "%s cannot run on %q", race.Name, lock)
 		}
 	}

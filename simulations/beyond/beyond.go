@@ -57,16 +57,39 @@ func Scenarios() []world.Scenario { return slices.Clone(scenarios) }
 
 // In these races, Breaks considers only fenced and quorum.
 var scenarios = course.Add([]course.Race{
-	{Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost, Breaks: "fenced",
-		What: i18n.Mark("a failover loses the lock and the counter of its fencing tokens")},
-	{Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
-		What: i18n.Mark("a node crashes, and the lock continues with the others")},
-	{Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty, Breaks: "quorum",
-		What: i18n.Mark("a node loses its keys, and restarts before the lease ends")},
-	{Name: "restart-late", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
-		What: i18n.Mark("the same, but the node stays down for longer than any TTL")},
-	{Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump, Breaks: "quorum",
-		What: i18n.Mark("the clock of a node jumps, and a lease ends too early there")},
+	{
+		Scenario: world.Scenario{
+			Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost,
+			What: i18n.Mark("a failover loses the lock and the counter of its fencing tokens"),
+		},
+		Breaks: []string{"fenced"},
+	},
+	{
+		Scenario: world.Scenario{
+			Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
+			What: i18n.Mark("a node crashes, and the lock continues with the others"),
+		},
+	},
+	{
+		Scenario: world.Scenario{
+			Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty,
+			What: i18n.Mark("a node loses its keys, and restarts before the lease ends"),
+		},
+		Breaks: []string{"quorum"},
+	},
+	{
+		Scenario: world.Scenario{
+			Name: "restart-late", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
+			What: i18n.Mark("the same, but the node stays down for longer than any TTL"),
+		},
+	},
+	{
+		Scenario: world.Scenario{
+			Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump,
+			What: i18n.Mark("the clock of a node jumps, and a lease ends too early there"),
+		},
+		Breaks: []string{"quorum"},
+	},
 }...)
 
 // The failover loses the lock and the counter of its tokens, so that the same token is issued twice.

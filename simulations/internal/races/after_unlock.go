@@ -15,11 +15,11 @@ var afterUnlock = Race{
 	},
 	Solution: "5",
 	Watchdog: true,
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a := r.A
 		r.acquire(a)
 		r.Advance(ttl / 2)
 		r.unlock(a)
 		r.MustRest(a)
-	},
+	}),
 }

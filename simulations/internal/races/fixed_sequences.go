@@ -21,7 +21,7 @@ var failedUnlock = Race{
 	Solution: "5",
 	Watchdog: true,
 	Sequence: true,
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a := r.A
 		r.acquire(a)
 		r.FailFast() // so that no renewal fails, which might stop the watchdog
@@ -29,7 +29,7 @@ var failedUnlock = Race{
 		r.unlock(a)
 		a.Heal()
 		r.MustBecomeFree()
-	},
+	}),
 }
 
 // A lock object must not rely on what it remembers of a lease that has ended.
@@ -41,11 +41,11 @@ var tryAfterLoss = Race{
 	},
 	Solution: "5",
 	Sequence: true,
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		r.acquire(r.A)
 		r.loseLease(r.A)
 		r.workAgain(r.A, r.B)
-	},
+	}),
 }
 
 // Neither a loss nor the Unlock that follows it may leave something behind that affects the next acquisition.
@@ -57,12 +57,12 @@ var useAfterLoss = Race{
 	},
 	Solution: "5",
 	Sequence: true,
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		r.acquire(r.A)
 		r.loseLease(r.A)
 		r.unlock(r.A)
 		r.workAgain(r.A, r.B)
-	},
+	}),
 }
 
 // The period of the watchdog, and the TTL that it sets, must follow the latest acquisition.
@@ -74,7 +74,7 @@ var twoTTLs = Race{
 	},
 	Solution: "5",
 	Sequence: true,
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a := r.A
 		if r.Constant {
 			r.Skip(i18n.Text("the lease does not depend on the TTL"))
@@ -86,7 +86,7 @@ var twoTTLs = Race{
 		r.workAgain(a, r.B)
 		a.Kill()
 		r.MustExpire(a)
-	},
+	}),
 }
 
 // loseLease cuts the holder off until its lease has ended, and gives its watchdog time to notice that.

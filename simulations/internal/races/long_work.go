@@ -14,8 +14,8 @@ var longWork = Race{
 		About: judge.Exclusion,
 	},
 	Solution: "5",
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		r.acquire(r.A)
 		r.work(r.A, r.B, ttl, LongWork(r.RealTime))
-	},
+	}),
 }

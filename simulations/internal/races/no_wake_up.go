@@ -18,7 +18,7 @@ var NoWakeUp = Race{
 		Waits: true,
 	},
 	Solution: "4",
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a, b := r.A, r.B
 		r.acquire(a)
 		b.Lock(ttl, time.Minute)
@@ -28,5 +28,5 @@ var NoWakeUp = Race{
 		for i := 0; i < 30 && b.InCall(); i++ {
 			r.Advance(ttl / 10)
 		}
-	},
+	}),
 }

@@ -16,5 +16,5 @@ var oneProcess = Race{
 		OneProcess: true,
 	},
 	Solution: "2",
-	calls:    "Seq:a1.try,cut,a2.try,a1.unlock",
+	Calls:    "Seq:a1.try,cut,a2.try,a1.unlock",
 }

@@ -15,11 +15,11 @@ var renewalCrash = Race{
 	},
 	Solution: "5",
 	Watchdog: true,
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a := r.A
 		r.acquire(a)
 		r.Advance(ttl + ttl/2)
 		a.Kill()
 		r.MustExpire(a)
-	},
+	}),
 }

@@ -18,7 +18,7 @@ var renewalPause = Race{
 	},
 	Solution: "5",
 	Watchdog: true,
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a, b := r.A, r.B
 		r.acquire(a)
 		if !a.PauseInRenewal() {
@@ -29,5 +29,5 @@ var renewalPause = Race{
 		r.Advance(time.Second)
 		a.Resume()
 		r.Advance(ttl / 2)
-	},
+	}),
 }

@@ -15,6 +15,11 @@ type run struct {
 	Traits
 }
 
+// story returns a Race.StoryFor whose steps can use the methods of run.
+func story(steps func(run)) func(*world.World, Traits) {
+	return func(w *world.World, traits Traits) { steps(run{w, traits}) }
+}
+
 // LongWork returns how many leases long work takes.
 func LongWork(realTime bool) int {
 	if realTime {

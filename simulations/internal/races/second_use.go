@@ -15,7 +15,7 @@ var secondUse = Race{
 		About: judge.Exclusion,
 	},
 	Solution: "5",
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a, b := r.A, r.B
 		r.acquire(a)
 		r.unlock(a)
@@ -27,5 +27,5 @@ var secondUse = Race{
 			r.unlock(a)
 			r.acquire(b)
 		}
-	},
+	}),
 }

@@ -25,13 +25,13 @@ func NewSimulation(subject locks.Subject, traits Traits) *Simulation {
 
 // Play checks the promise of the race, and also the given ones. A sequence of calls checks all.
 func (s *Simulation) Play(t *testing.T, race Race, also ...judge.Invariant) verdict.Report {
-	if race.calls == "" {
+	if race.Calls == "" {
 		return s.runner.Play(t, race.For(s.traits), also...)
 	}
 	if said := preflight.Check(t, s.subject).Said; said != nil {
 		return *said
 	}
-	report, err := sequences.Replay(t, s.subject, sequences.DefaultBounds(), race.calls)
+	report, err := sequences.Replay(t, s.subject, sequences.DefaultBounds(), race.Calls)
 	if err != nil {
 		t.Fatal(err)
 	}

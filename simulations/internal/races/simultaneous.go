@@ -15,7 +15,7 @@ var simultaneous = Race{
 		About: judge.Exclusion,
 	},
 	Solution: "1",
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a, b := r.A, r.B
 		a.PauseSomewhere()
 		a.TryLock(ttl)
@@ -23,5 +23,5 @@ var simultaneous = Race{
 		r.finish(b)
 		a.Resume()
 		r.finish(a)
-	},
+	}),
 }

@@ -17,8 +17,8 @@ var waitLimit = Race{
 		Waits: true,
 	},
 	Solution: "4",
-	lease:    ttl,
-	story: func(r run) {
+	RealTTL:  ttl,
+	StoryFor: story(func(r run) {
 		a, b, c := r.A, r.B, r.C
 		r.acquire(a)
 		b.Lock(ttl, time.Second)
@@ -34,5 +34,5 @@ var waitLimit = Race{
 		if r.Owner() != "" {
 			r.MustOwn(c)
 		}
-	},
+	}),
 }

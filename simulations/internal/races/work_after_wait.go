@@ -16,7 +16,7 @@ var workAfterWait = Race{
 		Waits: true,
 	},
 	Solution: "5",
-	story: func(r run) {
+	StoryFor: story(func(r run) {
 		a, b, c := r.A, r.B, r.C
 		r.acquire(a)
 		b.Lock(ttl, 10*ttl)
@@ -27,5 +27,5 @@ var workAfterWait = Race{
 		}
 		r.MustOwn(b)
 		r.work(b, c, ttl, LongWork(r.RealTime)/2)
-	},
+	}),
 }
