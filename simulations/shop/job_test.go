@@ -1,4 +1,4 @@
-package simulations_test
+package shop_test
 
 import (
 	"context"
@@ -17,7 +17,7 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// TestScheduledJob shows why a job needs both a lock and a record, in the situations of exercise 16. shop/job.md refers
+// TestScheduledJob shows why a job needs both a lock and a record, in the situations of exercise 16. job.md refers
 // to its last run.
 func TestScheduledJob(t *testing.T) {
 	exercise, _ := shopcheck.ExerciseIn("simulations/shop/exercise16")
@@ -64,7 +64,7 @@ func lockOnly(unlocks bool) shopcheck.Job {
 
 func lockAndRecord(onSent func(shop.Reports)) shopcheck.Job {
 	return func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
-		return renewal.WithLock(ctx, client, "report", ttl, 0, func(ctx context.Context) error {
+		return renewal.WithLock(ctx, client, "report", 10*time.Second, 0, func(ctx context.Context) error {
 			done, err := reports.IsDone(ctx, period)
 			if err != nil || done {
 				return err

@@ -1,4 +1,4 @@
-package simulations_test
+package world_test
 
 import (
 	"context"

@@ -1,0 +1,90 @@
+package races_test
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/toy"
+	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
+	lua "redislocklab/stage3_lua"
+)
+
+// A lock that offers fewer methods has fewer promises to keep, and keeps those, on one server and on three.
+func TestRacesWithFewerMethods(t *testing.T) {
+	for _, lock := range beyond.Columns()[2:] {
+		for _, offers := range []toy.Offers{{}, {Waits: true}, {Tells: true}, {Fences: true}, {Waits: true, Fences: true}, {Waits: true, Tells: true}} {
+			subject := toy.Only(lock, offers)
+			promises, runner := judge.Promises(subject), simulations.NewRunner(subject)
+			for _, race := range simulations.Scenarios() {
+				if slices.Contains(promises, race.About) && simulations.Expected(race.Name, lock.Name) == verdict.Holds {
+					t.Run(fmt.Sprintf("%s/%s/%+v", race.Name, lock.Name, offers), func(t *testing.T) {
+						require.NotEqual(t, verdict.Broken, runner.Play(t, race).Verdict)
+					})
+				}
+			}
+		}
+	}
+}
+
+// On the simulated clock, two events can happen at the same instant, such as the end of a pause and that of a lease. In
+// real time they never do, so no verdict may depend on their order. Subject.Lease stretches all times of a race, but not
+// the TTL that the lock gets.
+func TestNoVerdictRestsOnATie(t *testing.T) {
+	testlevel.Normal(t)
+	for _, shift := range []time.Duration{-time.Millisecond, time.Millisecond} {
+		for _, subject := range beyond.Columns() {
+			subject.Lease = func(ttl time.Duration) time.Duration { return ttl + shift }
+			for _, race := range beyond.Rows() {
+				if race.Name == "fence-lost" && subject.Name != "fenced" {
+					continue // it is about fencing tokens
+				}
+				t.Run(fmt.Sprint(race.Name, "/", subject.Name, "/", shift), func(t *testing.T) {
+					report := verdict.RunRace(race, func(run func(*world.World)) { // Play would notice the wrong Lease
+						require.Nil(t, embedded.Run(t, subject, 3, []judge.Invariant{race.About}, run))
+					})
+					lock, _, _ := strings.Cut(subject.Name, "_")
+					report.Require(t, course.Races[race.Name].Verdict(lock), race.About)
+				})
+			}
+		}
+	}
+}
+
+func TestOwnLock(t *testing.T) {
+	mine := locks.Subject{Name: "mine", New: func(client redis.UniversalClient, name string) locks.Locker {
+		return lua.New(client, name) // yours; its key is lock:{name}, or mine.Key says which
+	}}
+	for _, race := range simulations.Scenarios() {
+		want := simulations.Expected(race.Name, "stage3") // the stage that yours should match
+		report := simulations.Play(t, race, mine)
+		require.Equal(t, want, report.Verdict, "%s\n%s", race.Name, report)
+	}
+	require.Equal(t, verdict.Holds, explorer.Explore(t, mine, explorer.Bounds{Faults: 1}).Verdict)
+}
+
+// The documentation of Play contains this test.
+func TestPlayDocumentsOwnLock(t *testing.T) {
+	test, err := os.ReadFile("verdicts_test.go")
+	require.NoError(t, err)
+	doc, err := os.ReadFile("../../simulations.go")
+	require.NoError(t, err)
+	from := strings.Index(string(test), "func TestOwnLock")
+	example := string(test)[from : from+strings.Index(string(test)[from:], "\n}\n")+len("\n}")]
+	require.Contains(t, string(doc), "//\t"+strings.ReplaceAll(example, "\n", "\n//\t"))
+}
