@@ -15,14 +15,15 @@ import (
 // identical in every stage.
 
 var (
-	// ErrNotHeld: this *Lock does not hold the lock, or lost it before Unlock.
+	// ErrNotHeld is returned when this *Lock does not hold the lock, or lost it before Unlock.
 	ErrNotHeld = errors.New("lock: not held")
-	// ErrHeld: this *Lock holds the lock already. Call Unlock first, even if the lease has ended.
+	// ErrHeld is returned when this *Lock holds the lock already. Call Unlock first, even if the
+	// lease has ended.
 	ErrHeld = errors.New("lock: already held by this *Lock, Unlock it first")
-	// ErrBusy: another call on this *Lock is running. One *Lock is one holder.
+	// ErrBusy is returned when another call on this *Lock is running. One *Lock is one holder.
 	ErrBusy = errors.New("lock: another call on this *Lock is running")
-	// ErrInvalid: the name is empty or has braces, the TTL is under 1ms, or the client is nil,
-	// a redis.Ring or a redis.MultiDBClient.
+	// ErrInvalid is returned when the name is empty or has braces, the TTL is under 1ms, or the
+	// client is nil, a redis.Ring or a redis.MultiDBClient.
 	ErrInvalid = errors.New("lock: invalid input")
 )
 

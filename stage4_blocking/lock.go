@@ -100,7 +100,8 @@ type leaseInfo struct {
 // request was sent, so that the lease ends here before it ends in Redis.
 func (lease *leaseInfo) valid() bool { return time.Since(lease.sent) < lease.ttl }
 
-// ErrLost: Redis granted the lock, but its lease ended before TryLock or Lock could return.
+// ErrLost is returned when Redis granted the lock, but its lease ended before TryLock or Lock
+// could return.
 var ErrLost = errors.New("lock: lost, the lease could not be kept")
 
 // New returns a Lock that is not held. TryLock and Lock report invalid arguments.

@@ -17,7 +17,7 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// ErrNoDelex: this server cannot release the lock, so TryLock did not acquire it.
+// ErrNoDelex is returned when the server cannot release the lock, so TryLock did not acquire it.
 //
 // Some servers have related commands, which this package does not use. "DELIFEQ key token" releases
 // a lock since Valkey 9.0. "SET key token IFEQ token PX 10000" renews a lease since Redis 8.4 and

@@ -15,14 +15,15 @@ import (
 // This file checks the arguments before anything is sent, as in the stages.
 
 var (
-	// ErrNotHeld: this *Lock does not hold the lock, or lost it before Unlock.
+	// ErrNotHeld is returned when this *Lock does not hold the lock, or lost it before Unlock.
 	ErrNotHeld = errors.New("lock: not held")
-	// ErrHeld: this *Lock holds the lock already. Call Unlock first, even if the lease has ended.
+	// ErrHeld is returned when this *Lock holds the lock already. Call Unlock first, even if the
+	// lease has ended.
 	ErrHeld = errors.New("lock: already held by this *Lock, Unlock it first")
-	// ErrBusy: another call on this *Lock is running. One *Lock is one holder.
+	// ErrBusy is returned when another call on this *Lock is running. One *Lock is one holder.
 	ErrBusy = errors.New("lock: another call on this *Lock is running")
-	// ErrInvalid: a client is missing, nil, repeated, a redis.Ring or a redis.MultiDBClient, the
-	// name is empty or has braces, or the TTL is under 1ms.
+	// ErrInvalid is returned when a client is missing, nil, repeated, a redis.Ring or a
+	// redis.MultiDBClient, the name is empty or has braces, or the TTL is under 1ms.
 	ErrInvalid = errors.New("lock: invalid input")
 )
 

@@ -22,7 +22,7 @@ var unlock = redis.NewScript(unlockSource)
 var extendSource string
 var extend = redis.NewScript(extendSource)
 
-// ErrNoAnswer: a node did not reply in time.
+// ErrNoAnswer is returned when a node did not reply in time.
 var ErrNoAnswer = errors.New("lock: no answer in time")
 
 // node is one Redis server. It receives one command at a time, so that a release cannot
