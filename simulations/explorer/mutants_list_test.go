@@ -99,7 +99,7 @@ var mutants = []mutant{
 		{"lock.go", "l.acquire(ctx, ttl, l.orAbandon(l.wait))", "l.acquire(context.WithoutCancel(ctx), ttl, l.orAbandon(l.wait))"},
 	}},
 	{"a waiter sleeps from the reply on", 4, judge.BoundedWait, explorer.Bounds{Faults: 1}, []edit{
-		{"lock.go", "sent.Add(retryIn)", "time.Now().Add(retryIn)"},
+		{"lock.go", "started.Add(retryIn)", "time.Now().Add(retryIn)"},
 	}},
 
 	// Renewal.

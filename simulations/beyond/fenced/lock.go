@@ -87,20 +87,21 @@ func (l *Lock) wait(ctx context.Context, lease *leaseInfo) (bool, error) {
 	defer wakeUps.close()
 	retry := retryPolicy{lease: lease}
 	for {
-		sent := time.Now()
+		started := time.Now()
 		retryIn, err := l.request(ctx, lease, wakeUps.subscribed)
 		switch {
 		case err == nil && retryIn == 0: // the lock is ours
 			return true, nil
 		case err == nil: // another process holds it
 			retryIn = retry.afterRefusal(retryIn, wakeUps.subscribed)
-		case retry.givesUp(sent, err):
-			return false, err
-		default: // the request failed: try again soon
+		default: // the request failed: give up, or try again soon
+			if giveUp := retry.afterFailure(started, err); giveUp {
+				return false, err
+			}
 			retryIn = retryDelay(lease.ttl)
 		}
-		// Count from sent: the process may have been paused since then.
-		err = wakeUps.sleep(ctx, sent.Add(retryIn))
+		// Count from started: the process may have been paused since then.
+		err = wakeUps.sleep(ctx, started.Add(retryIn))
 		if err != nil {
 			return false, err
 		}

@@ -37,13 +37,13 @@ func (p *retryPolicy) afterRefusal(retryIn time.Duration, subscribed bool) time.
 	return min(retryIn, maxSleep)
 }
 
-// givesUp records a request that has failed, or whose reply came after the lease, and reports
+// afterFailure records a request that has failed, or whose reply came after the lease, and reports
 // whether the wait ends. It does if Redis rejects the first request, if the client is closed, or
 // if at least minFailures requests in a row have failed, and one TTL has passed since the first.
 // Otherwise the next request finds out whether Redis executed this one.
-func (p *retryPolicy) givesUp(sent time.Time, err error) bool {
+func (p *retryPolicy) afterFailure(started time.Time, err error) (giveUp bool) {
 	if p.failures == 0 {
-		p.failingSince = sent
+		p.failingSince = started
 	}
 	p.failures++
 	rejected := !p.retried && errors.As(err, new(redis.Error))
