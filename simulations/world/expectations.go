@@ -25,7 +25,8 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 		return actors[slices.Index(holders, owner)]
 	}
 	other, run := w.judge.Owner(), w.Trace()
-	if !run.HasFault() && !run.Has(trace.Stopped) && (other == nil || !other.Far) {
+	ownerIsFar := other != nil && other.Far
+	if !run.HasFault() && !run.Has(trace.Stopped) && !ownerIsFar {
 		w.abandon(i18n.Text("a process does not hold the lock when the race needs that"))
 	}
 	w.checkCallsInTime(actors)

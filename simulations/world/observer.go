@@ -94,7 +94,8 @@ func (o observer) AwaitsReply(p *sim.Process) func() {
 func (o observer) CrashesAtStep(p *sim.Process, fault faults.ID) {
 	h := &o.actorOf(p).holder
 	mayBeWoken := h.Waits && p.StepsTaken() > 1 // not before its first command
-	if mayBeWoken && (fault == faults.Crash || o.judge.Owner() == nil) {
+	missesItsTurn := fault == faults.Crash || o.judge.Owner() == nil
+	if mayBeWoken && missesItsTurn {
 		o.judge.WakeUpLost(h)
 	}
 }

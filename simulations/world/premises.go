@@ -29,7 +29,8 @@ func (a *Actor) mustTakeOver() bool {
 		return false
 	}
 	isWorking := func(other *Actor) bool { return other.holder.Inside && !other.holder.Stopped }
-	return w.leaseAwaited || w.judge.Owner() == nil && slices.ContainsFunc(w.actors, isWorking)
+	freeDuringWork := w.judge.Owner() == nil && slices.ContainsFunc(w.actors, isWorking)
+	return w.leaseAwaited || freeDuringWork
 }
 
 // awaitTakeover lets a slow attempt return, and checks that it has acquired the lock.

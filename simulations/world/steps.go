@@ -127,7 +127,9 @@ func (s *Steps) actor(h *judge.Holder) *Actor { return s.actors[h.Name[0]-'A'] }
 // Hesitates reports whether a process has a command to send, and others run first, or waits for a delayed reply.
 func (s *Steps) Hesitates(h *judge.Holder) bool {
 	a := s.actor(h)
-	return a.process.Began() && a.hasPendingCommand() || a.process.AwaitedReplies() > 0 && !h.Inside
+	hasCommand := a.process.Began() && a.hasPendingCommand()
+	awaitsReply := a.process.AwaitedReplies() > 0 && !h.Inside
+	return hasCommand || awaitsReply
 }
 
 // Excuses reports whether a process is paused: no lock can reach it then.

@@ -90,7 +90,8 @@ func (w *World) labelToken(value string) string {
 func (w *World) timeIn(token string) string {
 	isSeparator := func(r rune) bool { return !unicode.IsDigit(r) }
 	for _, number := range strings.FieldsFunc(token, isSeparator) {
-		if at, ok := w.timeOf(number); ok && (number != token || w.prober != nil) {
+		countsAsRandom := number == token && w.prober == nil
+		if at, ok := w.timeOf(number); ok && !countsAsRandom {
 			return fmt.Sprint("@", at.Truncate(time.Millisecond))
 		}
 	}

@@ -34,6 +34,7 @@ func (l *Lock) run(
 // also returns a redirection, if it has used up its attempts before.
 func (l *Lock) slotMoves(err error) bool {
 	_, cluster := l.client.(*redis.ClusterClient)
-	return redis.HasErrorPrefix(err, "TRYAGAIN") ||
-		cluster && (redis.HasErrorPrefix(err, "MOVED") || redis.HasErrorPrefix(err, "ASK"))
+	redirection := redis.HasErrorPrefix(err, "MOVED") || redis.HasErrorPrefix(err, "ASK")
+	clientGaveUp := cluster && redirection
+	return redis.HasErrorPrefix(err, "TRYAGAIN") || clientGaveUp
 }

@@ -92,7 +92,8 @@ func (r run) work(holder, rival *world.Actor, lease time.Duration, leases int) {
 	}
 	for i := 0; i < tenths && holder.Inside() && r.Broken() == nil; i++ {
 		r.Advance(lease / 10)
-		if rival != nil && holder.Inside() && !rival.InCall() && (i%10 == 4 || r.Owner() == "") {
+		rivalsTurn := i%10 == 4 || r.Owner() == ""
+		if rival != nil && holder.Inside() && !rival.InCall() && rivalsTurn {
 			rival.TryLock(lease)
 		}
 	}
