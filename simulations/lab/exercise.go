@@ -1,10 +1,19 @@
 package lab
 
 import (
+	"context"
 	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/markdown"
+	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -85,3 +94,96 @@ func exerciseCommand(e workshop.Exercise) string {
 
 // editedFile returns the path of the file that the reader edits.
 func (l *Lab) editedFile(e workshop.Exercise) string { return l.path(e.Folder + "/" + e.File()) }
+
+// CheckSolution is the test in the folder of each exercise. It prints what make exercise1 prints, and fails t unless the
+// exercise is solved. If the reader has not changed the starter, it skips t.
+func CheckSolution(t *testing.T) {
+	t.Helper()
+	i18n.Use(os.Getenv("LAB_LANG"))
+	l := &Lab{T: t, Out: os.Stdout} // go test shows the log of a skipped test only with -v
+	e, err := l.exerciseHere()
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := e.ReaderFiles(l.Root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if e.Untouched(l.Root, files) {
+		fmt.Fprintln(l.Out, i18n.Sprintf("Exercise %d is not started. Edit %s at the TODO in line %d, then test again.",
+			e.Number, l.editedFile(e), files.Todo()))
+		t.SkipNow()
+	}
+	judged, err := e.Run(t.Context(), l.Root, workshop.Request{Files: files})
+	if err != nil {
+		t.Fatal(err)
+	}
+	fmt.Fprint(l.Out, l.exerciseResult(e, workshop.Request{}, judged, l.wayOnFrom(e), markdown.ForFile(os.Stdout)))
+	fmt.Fprint(l.Out, "\n", markdown.Render(i18n.Sprintf("Type these commands in the folder `%s`.", l.Root), false))
+	if fails(judged) {
+		t.Fail()
+	}
+}
+
+// exerciseHere sets Dir and Root, and returns the exercise in the working folder.
+func (l *Lab) exerciseHere() (e workshop.Exercise, err error) {
+	l.Dir, err = os.Getwd()
+	if err != nil {
+		return e, err
+	}
+	l.Root, err = sourcecode.Find(l.Dir)
+	if err != nil {
+		return e, err
+	}
+	all := workshop.All()
+	i := slices.IndexFunc(all, func(e workshop.Exercise) bool { return filepath.Join(l.Root, e.Folder) == l.Dir })
+	if i < 0 {
+		return e, fmt.Errorf("%s is not the folder of an exercise", l.Dir)
+	}
+	return all[i], nil
+}
+
+// watch judges an exercise now and after every change of its files, until Ctrl-C: args are its number.
+func (l *Lab) watch(args arguments) error {
+	ctx, stop := interruptible()
+	defer stop()
+	return l.watchUntil(ctx, args.number)
+}
+
+func (l *Lab) watchUntil(ctx context.Context, number string) error {
+	e, err := workshop.Find(number)
+	if err != nil {
+		return err
+	}
+	var judgedFiles userlock.Files
+	lastError := ""
+	for ; ctx.Err() == nil; time.Sleep(300 * time.Millisecond) {
+		files, err := e.ReaderFiles(l.Root)
+		if err != nil {
+			if lastError != err.Error() { // print it once, not with every look at the files
+				lastError = err.Error()
+				fmt.Fprintln(l.Out, lastError)
+			}
+			continue
+		}
+		lastError = ""
+		if maps.EqualFunc(files, judgedFiles, slices.Equal) {
+			continue
+		}
+		judgedFiles = files
+		judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{})
+		if ctx.Err() != nil {
+			break
+		} else if err != nil {
+			return err
+		}
+		if isTerminal(l.Out) {
+			fmt.Fprint(l.Out, "\x1b[2J\x1b[H") // clear it
+		}
+		view := l.viewOf(e, workshop.Request{}, judged, l.wayOnFrom(e))
+		view.lines-- // for the next line
+		fmt.Fprint(l.Out, l.taskAbove(view, l.colours), l.resultText(view, l.colours))
+		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), i18n.Text("waiting for a change (Ctrl-C ends this)"))
+	}
+	return nil
+}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -18,8 +19,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/excerpt"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
 )
 
@@ -234,5 +237,88 @@ func TestStartersMatchPreviousStage(t *testing.T) {
 		for _, line := range excerpt.Diff(excerpt.Lines(before), excerpt.Lines(after)) {
 			require.Regexp(t, `^  |^..(package .*)?\n$|^(`+differs+`)`, line, "exercise %d", e.Number)
 		}
+	}
+}
+
+func TestShopExerciseFromStarterToAnswer(t *testing.T) {
+	lab := copyLab(t)
+	file := filepath.Join(lab.Root, "simulations", "shop", "exercise10", "handler.go")
+	write := func(text string) { require.NoError(t, os.WriteFile(file, []byte(text), 0o644)) }
+
+	text := lab.run(exitStatus(1), "exercise", "10", "", showAll)
+	require.Regexp(t, `handler.go,\s+from\s+line\s+26\.`, text)
+	require.Contains(t, text, "Exercise 14 adds it.")
+	timeline := text[strings.Index(text, "  0s"):strings.Index(text, "\nThis is expected")]
+	schedule := regexp.MustCompile(`make exercise10 SCHEDULE=(\S+)`).FindStringSubmatch(text)
+	require.NotNil(t, schedule, text)
+	require.Contains(t, lab.run(exitStatus(1), "exercise", "10", schedule[1]), timeline)
+
+	starter, err := os.ReadFile(file)
+	require.NoError(t, err)
+	write(strings.Replace(string(starter), "lock := ", "println(order.Buyer); lock := ", 1))
+	require.Regexp(t, `printed in this run:\n(  Ann\n  Bob|  Bob\n  Ann)\n`, lab.run(exitStatus(1), "exercise", "10", "", showAll))
+
+	write("package exercise\n")
+	require.Contains(t, lab.run(exitStatus(1), "exercise", "10"), "the exercise needs func Buy(")
+
+	answer, err := os.ReadFile(file + ".answer")
+	require.NoError(t, err)
+	onWindows := "\ufeff" + strings.ReplaceAll(string(answer), "\n", "\r\n")
+	write(onWindows)
+	require.Equal(t, "In Buy, your code is the same as the answer, except for comments.\n", lab.run(nil, "compare", "10"))
+
+	write(strings.Replace(onWindows, "lock := ", "println(order.Buyer); lock := ", 1))
+	text = lab.run(nil, "exercise", "10")
+	require.NotContains(t, text, "has printed", "no run has failed")
+	require.Contains(t, text, "Next:    make next\n")
+	require.Contains(t, text, "A lock must cover the whole sale")
+	require.Contains(t, lab.run(nil, "compare", "10"), handlerExercise.asGood)
+	require.Contains(t, lab.run(nil, "reset", "10"), "kept: simulations/shop/exercise10/handler.go.yours1\n")
+}
+
+func TestGoTestInAnExercise(t *testing.T) {
+	lab := copyLab(t)
+	for number, name := range map[string]string{"1": "lock.go", "12": "handler.go"} {
+		e, err := workshop.Find(number)
+		require.NoError(t, err)
+		folder := filepath.Join(lab.Root, e.Folder)
+		goTest := func(passes bool) string {
+			command := exec.Command("go", "test", "-vet=off", "-v")
+			command.Dir = folder
+			command.Env = append(command.Environ(), "LAB_LANG=en")
+			output, err := command.CombinedOutput()
+			require.Equal(t, passes, err == nil, "%s", output)
+			return string(output)
+		}
+		starter, err := e.Starter(lab.Root)
+		require.NoError(t, err)
+		answer, err := e.Solution(lab.Root)
+		require.NoError(t, err)
+
+		require.Regexp(t, `Exercise \d+ is not started. Edit `+name+` at the TODO in line \d+.*\n--- SKIP`, goTest(true))
+		require.NoError(t, os.WriteFile(filepath.Join(folder, name), append(starter[name], "\n// Begun.\n"...), 0o644))
+		require.Contains(t, goTest(false), "BROKEN  "+e.Race)
+		require.NoError(t, os.WriteFile(filepath.Join(folder, name), answer[name], 0o644))
+		require.Contains(t, goTest(true), "Done.")
+
+		require.NotContains(t, lab.run(nil, "reset", number), "_test.go")
+		require.FileExists(t, filepath.Join(folder, "simulator_test.go"))
+	}
+}
+
+func TestTasksArePrintedInChinese(t *testing.T) {
+	i18n.Use("zh")
+	t.Cleanup(func() { i18n.Use("") })
+	lab := newLab(t)
+	for _, e := range workshop.All() {
+		task, err := e.Task(lab.Root)
+		require.NoError(t, err)
+		first, _, _ := strings.Cut(task, "\n")
+		starter, err := e.Starter(lab.Root)
+		require.NoError(t, err)
+		judged := userlock.Judged{Files: starter, Findings: []userlock.Finding{{Step: e.Race, Race: e.Race, Verdict: verdict.Broken}}}
+		text := lab.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)
+		require.Contains(t, strings.Join(strings.Fields(text), ""), strings.Join(strings.Fields(plain.Replace(first)), ""))
+		require.NotRegexp(t, englishSentence, strings.ReplaceAll(text, "make exercise", ""), "exercise %d", e.Number)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
@@ -142,4 +143,65 @@ func (l *Lab) untilInterrupted(start time.Time) func(verdict.Report) bool {
 		}
 		return ctx.Err() == nil
 	}
+}
+
+// sample tries random schedules for some time, "60s", until one breaks the lock.
+func (l *Lab) sample(subject locks.Subject, bounds explorer.Bounds, duration string) error {
+	limit, err := time.ParseDuration(duration)
+	if err != nil || limit <= 0 {
+		return i18n.Errorf("SAMPLE=%s: it must be a time, like 60s or 10m", duration)
+	}
+	fmt.Fprint(l.Out, markdown.Wrap(i18n.Sprintf("%s: random schedules for %s, out of %s.", subject.Name, limit, bounds)), "\n")
+	ctx, stop := interruptible()
+	defer stop()
+	start := time.Now()
+	sample := explorer.Sample(l.T, subject, bounds, func(runs int) bool {
+		l.showProgress(i18n.Sprintf("%s runs", drawing.Thousands(runs)))
+		return time.Since(start) < limit && ctx.Err() == nil
+	})
+	l.showProgress("")
+	if sample.Verdict != verdict.Stopped {
+		return l.printExploration(sample.Report, subject, bounds)
+	}
+	fmt.Fprint(l.Out, markdown.Wrap(i18n.Sprintf("No promise broke in %s runs. This is no proof. The table shows how likely it "+
+		"was, at least, to find a mistake of each depth (simulations/docs/races.md):", drawing.Thousands(sample.Runs))), "\n", drawing.Pad(9, i18n.Text("depth")))
+	for depth := 1; depth <= explorer.MaxDepth; depth++ {
+		fmt.Fprintf(l.Out, "%9d", depth)
+	}
+	for faults := range bounds.Faults + 1 {
+		fmt.Fprint(l.Out, "\n", drawing.Pad(9, i18n.Sprintf("faults: %d", faults)))
+		for depth := 1; depth <= explorer.MaxDepth; depth++ {
+			fmt.Fprintf(l.Out, "%7.1f %%", 100*sample.DetectionProbability(depth, faults))
+		}
+	}
+	fmt.Fprintln(l.Out)
+	return nil
+}
+
+// maxStates limits an exploration of growth. The cell of a larger one stays empty.
+const maxStates = 100_000
+
+// growth prints, as a Markdown table, the number of schedules and states by processes and faults, with one expiry.
+func (l *Lab) growth(arguments) error {
+	fmt.Fprintln(l.Out, "| stage | processes | no fault | one fault | two faults |\n|---|---|---|---|---|")
+	for _, subject := range simulations.Stages()[2:] {
+		for actors := 2; actors <= 4; actors++ {
+			fmt.Fprintf(l.Out, "| %s | %d |", commands.Stage(subject.Name), actors)
+			tooMany := false
+			for faults := range 3 {
+				cell := "too many"
+				if !tooMany {
+					bounds := explorer.Bounds{Actors: actors, Faults: faults}
+					report := explorer.ExploreWhile(l.T, subject, bounds, func(soFar verdict.Report) bool { return soFar.States < maxStates })
+					tooMany = report.Verdict != verdict.Holds
+					if !tooMany {
+						cell = fmt.Sprintf("%s / %s", drawing.Thousands(report.Schedules), drawing.Thousands(report.States))
+					}
+				}
+				fmt.Fprintf(l.Out, " %s |", cell)
+			}
+			fmt.Fprintln(l.Out)
+		}
+	}
+	return nil
 }

@@ -2,10 +2,13 @@ package lab
 
 import (
 	"bytes"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -18,6 +21,22 @@ import (
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/userlock"
 )
+
+// Without the flags of go test, the test binary is the lab's program, like that of package locklab:
+// go test -c -o lab.exe ./simulations/lab
+func TestMain(m *testing.M) {
+	userlock.Main()
+	if len(os.Args) < 2 || !strings.HasPrefix(os.Args[1], "-test.") {
+		Main(os.Args[1:])
+	}
+	_ = os.Unsetenv("REDIS_URL") // tests use only servers that they start
+	status := m.Run()
+	builtStages.Remove()
+	if copied, err := copied(); err == nil {
+		_ = os.RemoveAll(copied)
+	}
+	os.Exit(status)
+}
 
 // testLab is a lab whose output a test can read.
 type testLab struct {
@@ -217,4 +236,32 @@ func labWithBuiltStages(t *testing.T) testLab {
 	}
 	lab.built = builtStages
 	return lab
+}
+
+// A command that hangs is stopped with a sentence. The time in which it waits for the reader does not count.
+func TestTimeLimit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		typed, keyboard := io.Pipe()
+		sentence := ""
+		lab := &Lab{In: typed, Hangs: func(s string) { sentence = s }}
+		stop := lab.limitTime(commands.Command{Name: "race"})
+		time.Sleep(timeLimit - time.Second)
+		go func() {
+			time.Sleep(24 * time.Hour)
+			keyboard.Write([]byte("\n"))
+		}()
+		_, err := lab.In.Read(make([]byte, 1))
+		require.NoError(t, err)
+		time.Sleep(timeLimit - time.Second)
+		require.Empty(t, sentence)
+		time.Sleep(2 * time.Second)
+		require.Regexp(t, `^race .* 10 minutes`, sentence)
+		stop()
+
+		sentence = ""
+		lab.limitTime(commands.Command{Name: "race"})()
+		lab.limitTime(commands.Command{Name: "explore", Endless: true})
+		time.Sleep(24 * time.Hour)
+		require.Empty(t, sentence, "the command has ended, or may take as long as it needs")
+	})
 }
