@@ -1,13 +1,21 @@
 package workshop
 
 import (
+	"bytes"
+	"fmt"
+	"go/ast"
+	"go/parser"
 	"go/scanner"
 	"go/token"
+	"go/types"
+	"maps"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -65,4 +73,107 @@ func luaIn(name string, text []byte) (lua string) {
 		}
 	}
 	return lua
+}
+
+// missingUnlock names a function that locks a mutex and never unlocks it. If there is none, but staysLocked
+// is known to be the case, it names all lines that lock a mutex. "" means that it found nothing.
+func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
+	var missing, all []string
+	for name, text := range files {
+		set := token.NewFileSet()
+		file, err := parser.ParseFile(set, name, text, parser.SkipObjectResolution)
+		if err != nil {
+			continue // a script
+		}
+		for _, decl := range file.Decls {
+			function, ok := decl.(*ast.FuncDecl)
+			if !ok {
+				continue
+			}
+			locked, unlocked := mutexCalls(function)
+			for mutex, position := range locked {
+				line := fmt.Sprintf("%s/%s:%d", e.Folder, name, set.Position(position).Line)
+				all = append(all, line)
+				if !unlocked[mutex] {
+					missing = append(missing, i18n.Sprintf("%s, in %s: %s is locked here, and %s never unlocks it.", line, function.Name.Name, mutex, function.Name.Name))
+				}
+			}
+		}
+	}
+	switch {
+	case len(missing) > 0:
+		return slices.Min(missing)
+	case len(all) > 0 && staysLocked:
+		slices.Sort(all)
+		return i18n.Sprintf("Does every return path of the function unlock the mutex that is locked at %s? "+
+			"And does no goroutine of an earlier call still hold it?", strings.Join(all, ", "))
+	}
+	return ""
+}
+
+// mutexCalls returns the fields and variables on which a function calls Lock or TryLock, with a position,
+// and those on which it calls Unlock. It ignores calls with arguments, which are those of the exercise's lock.
+func mutexCalls(function *ast.FuncDecl) (locked map[string]token.Pos, unlocked map[string]bool) {
+	locked, unlocked = map[string]token.Pos{}, map[string]bool{}
+	for n := range ast.Preorder(function) {
+		call, ok := n.(*ast.CallExpr)
+		if !ok || len(call.Args) > 0 {
+			continue
+		}
+		if method, ok := call.Fun.(*ast.SelectorExpr); ok {
+			switch mutex := types.ExprString(method.X); method.Sel.Name {
+			case "Lock", "TryLock":
+				locked[mutex] = method.Pos()
+			case "Unlock":
+				unlocked[mutex] = true
+			}
+		}
+	}
+	return locked, unlocked
+}
+
+// shippedScript warns if the reader's lock embeds a script of the lab, although the reader has written another one of
+// that name in the exercise before. That happens after a copy of lock.go alone. It returns "" otherwise.
+func (e Exercise) shippedScript(root string, files userlock.Files) string {
+	all := All()
+	i := slices.IndexFunc(all, func(other Exercise) bool { return other.Number == e.Number })
+	if i < 1 || e.Optional || e.Untouched(root, files) {
+		return ""
+	}
+	saved, _ := readText(e.path(root, e.File()))
+	if !bytes.Equal(saved, files[e.File()]) { // these are not the reader's files
+		return ""
+	}
+	previous := all[i-1]
+	scripts, _ := readFiles(previous.path(root, ""), func(name string) bool { return filepath.Ext(name) == ".lua" })
+	for _, name := range slices.Sorted(maps.Keys(scripts)) {
+		own := scripts[name]
+		if embeds(files, name) && e.ships(root, name, files[name]) && !previous.ships(root, name, own) && !sameLua(own, files[name]) {
+			return i18n.Sprintf("Your lock runs the %s that comes with this exercise. To run your own, copy `%s` to `%s`.",
+				name, previous.Folder+"/"+name, e.Folder)
+		}
+	}
+	return ""
+}
+
+// ships reports whether a script is one that the lab has put into the exercise's folder: a given or a restored one.
+func (e Exercise) ships(root, name string, script []byte) bool {
+	starter, _ := e.Starter(root)
+	restored, _ := frozen.ReadFile("released/" + name + ".frozen")
+	return script != nil && (bytes.Equal(script, starter[name]) || bytes.Equal(script, restored))
+}
+
+// embeds reports whether a go:embed directive includes the file.
+func embeds(files userlock.Files, name string) bool {
+	for _, text := range files {
+		if declarations.Matches(declarations.EmbedPatterns(string(text)), name) {
+			return true
+		}
+	}
+	return false
+}
+
+// sameLua reports whether two scripts differ only in comments and white space.
+func sameLua(a, b []byte) bool {
+	return slices.Equal(strings.Fields(luaIn("a.lua", a)), strings.Fields(luaIn("b.lua", b)))
 }

@@ -135,3 +135,113 @@ func TestFolderAloneSelectsTheSituations(t *testing.T) {
 	require.Equal(t, e.Race, judged.Last().Step, judged.Last().Reason)
 	require.Equal(t, verdict.Broken, judged.Last().Verdict)
 }
+
+// Parts of the body of Buy.
+const (
+	orReturn    = "; if err != nil { return err }\n"
+	tryStock    = `lock := lua.New(client, "stock"); taken, err := lock.TryLock(ctx, ttl)` + "\n"
+	orBusy      = "if err != nil || !taken { return shop.ErrBusy }\n"
+	unlockLater = "defer lock.Unlock(ctx)\n"
+	stage3Lock  = "{" + tryStock + orBusy + unlockLater + "}\n"
+	stage5Lock  = `lock := renewal.New(client, "stock"); if err := lock.Lock(ctx, ttl); err != nil { return err }; ` + unlockLater
+	pollingLock = `lock := lua.New(client, "stock")
+		for { if taken, _ := lock.TryLock(ctx, ttl); taken { break }; time.Sleep(50 * time.Millisecond) }
+		` + unlockLater
+	lockWithoutTTL   = `if !client.SetNX(ctx, "lock", 1, 0).Val() { return shop.ErrBusy }; defer client.Del(ctx, "lock")` + "\n"
+	lockWithDeadline = `if client.Eval(ctx, "if tonumber(redis.call('GET', KEYS[1]) or 0) > tonumber(ARGV[1]) then return 0 end " +
+		"redis.call('SET', KEYS[1], ARGV[1] + 10) return 1", []string{"lock"}, time.Now().Unix()).Val() != int64(1) { return shop.ErrBusy }
+		defer client.Del(ctx, "lock")` + "\n"
+
+	orSoldOut  = "if stock == 0 { return shop.ErrSoldOut }\n"
+	readStock  = "stock, err := db.Stock(ctx)" + orReturn + orSoldOut
+	checkBuyer = "if has, err := db.HasTicket(ctx, order.Buyer); has || err != nil { return shop.ErrHasTicket }\n"
+	addTicket  = "return tx.AddTicket(ctx, order.Buyer)\n"
+	writeSale  = "err = tx.SetStock(ctx, stock-1)" + orReturn + addTicket
+	decrement  = "if ok, _ := tx.DecrementStock(ctx); !ok { return shop.ErrSoldOut }\n"
+	sell       = "return shop.Sell(ctx, db, order)\n"
+
+	oversold  = "2 tickets sold, but there was only 1"
+	twoForAnn = "Ann has 2 tickets"
+
+	notItsLock = "has deleted or changed lock:{stock}"
+)
+
+// inTx uses the type Tx, which handlerAnswer.files declares.
+func inTx(body string) string {
+	return "return db.Transaction(ctx, func(tx Tx) error {\n" + body + "})\n"
+}
+
+func swap(code, old, with string) string { return strings.ReplaceAll(code, old, with) }
+
+var (
+	stage4Lock = swap(stage5Lock, "renewal", "blocking")
+	buyerLock  = swap(stage3Lock, `"stock"`, "order.Buyer")
+	plainSale  = readStock + inTx(writeSale)
+)
+
+var correctHandlers = []handlerAnswer{
+	{9, "checks twice", readStock + stage3Lock + sell, "", ""},
+	{9, "waits with stage 4", stage4Lock + sell, "", ""},
+	{9, "uses stage 1", swap(stage3Lock, "lua", "setnx") + sell, "", ""},
+	{9, "uses stage 2", swap(stage3Lock, "lua", "ownertoken") + sell, "", ""},
+	{10, "locks outside", stage5Lock + sell, "", ""},
+	{10, "only unlocks outside", `lock := lua.New(client, "stock"); ` + unlockLater +
+		inTx("taken, err := lock.TryLock(ctx, ttl)\n"+orBusy+readStock+writeSale), "", ""},
+	{11, "locks the buyer and the stock", buyerLock + checkBuyer + stage3Lock + sell, "", ""},
+	{11, "adds a mutex", "mu.Lock(); defer mu.Unlock()\n" + stage4Lock + checkBuyer + sell, "", ""},
+	{12, "polls", pollingLock + sell, "", ""},
+	{12, "polls fast", swap(pollingLock, "50", "10") + sell, "", ""},
+	{12, "polls at random times", swap(pollingLock, "50", "time.Duration(rand.IntN(200))") + sell, "", ""},
+	{12, "reports an error of Unlock", tryStock + orBusy + "return errors.Join(shop.Sell(ctx, db, order), lock.Unlock(ctx))", "", ""},
+	{13, "limits its wait", "ctx, cancel := context.WithTimeout(ctx, time.Second); defer cancel()\n" + stage5Lock + checkBuyer + sell, "", ""},
+	{13, "takes two different locks", "{" + swap(stage5Lock, `"stock"`, "order.Buyer") + "}\n" + checkBuyer + stage5Lock + sell, "", ""},
+	{14, "needs no lock", inTx(decrement + addTicket), "", ""},
+	{14, "uses stage 1", swap(stage3Lock, "lua", "setnx") + inTx(decrement+addTicket), "", ""},
+	{14, "polls", pollingLock + inTx(decrement+addTicket), "", ""},
+	{14, "checks a version", stage5Lock + "ctx = lock.Context(); stock, version, err := db.StockWithVersion(ctx)" + orReturn + orSoldOut +
+		inTx("if ok, _ := tx.SetStockIfVersion(ctx, stock-1, version); !ok { return shop.ErrBusy }\n"+addTicket), "", ""},
+	{14, "fences reads and writes", "return shop.SellWithToken(ctx, client, db, order)", "", ""},
+}
+
+var wrongHandlers = []handlerAnswer{
+	{9, "reads again without a check", readStock + stage3Lock + "stock, _ = db.Stock(ctx)\n" + inTx(writeSale), "last-ticket", oversold},
+	{9, "checks again, but writes the old stock", readStock + stage3Lock + "{" + readStock + "}\n" + inTx(writeSale), "two-tickets", "from 2 to 1"},
+	{9, "uses a mutex", "mu.Lock(); defer mu.Unlock()\n" + sell, "last-ticket", oversold},
+	{9, "uses an atomic", "if busy.Swap(true) { return shop.ErrBusy }\n" + sell, "last-ticket", oversold},
+	{9, "never sells", "return shop.ErrSoldOut", "one-buyer", "0 of 1 requests"},
+	{9, "stores nothing", "return nil", "one-buyer", "not stored"},
+	{10, "has no transaction", stage3Lock + "tx := db\n" + readStock + writeSale, "crash", "the stock went"},
+	{10, "never unlocks", swap(stage4Lock, unlockLater, "") + sell, "one-buyer", "still locked"},
+	{10, "unlocks only after a sale", tryStock + orBusy + "err = shop.Sell(ctx, db, order)" + orReturn + "return lock.Unlock(ctx)", "in-turn", "still locked"},
+	{10, "unlocks in a goroutine", inTx(tryStock + orBusy + "defer func() { go lock.Unlock(ctx) }()\n" + readStock + writeSale), "last-ticket", oversold},
+	{11, "locks the buyer", buyerLock + checkBuyer + sell, "last-ticket", oversold},
+	{11, "checks before it locks", checkBuyer + stage3Lock + sell, "double-click", twoForAnn},
+	{11, "relies on the lock alone", stage3Lock + sell, "second-visit", twoForAnn},
+	{12, "goes on after an error", tryStock + "if err == nil && !taken { return shop.ErrBusy }\n" + unlockLater + sell, "redis-error", oversold},
+	{12, "returns a nil error", tryStock + swap(orBusy, "shop.ErrBusy", "err") + unlockLater + sell, "last-ticket", "not stored"},
+	{12, "goes on after ten attempts", swap(pollingLock, "for {", "for range 10 {") + sell, "slow", "3 tickets sold"},
+	{12, "deletes the key after a refusal", `defer client.Del(ctx, "lock:{stock}"); ` + stage3Lock + sell, "last-ticket", notItsLock},
+	{12, "deletes the key after an error", tryStock + `if err != nil { client.Del(ctx, "lock:{stock}") }; ` + orBusy + unlockLater + sell, "redis-error", notItsLock},
+	{13, "keeps the inner lock", checkBuyer + stage5Lock + sell, "double-click", twoForAnn},
+	{13, "unlocks in between", "{" + stage5Lock + checkBuyer + "lock.Unlock(ctx) }\n" + stage5Lock + sell, "double-click", twoForAnn},
+	{13, "locks the same *Lock twice", stage5Lock + checkBuyer + "err := lock.Lock(ctx, ttl)" + orReturn + sell, "one-buyer", "0 of 1 requests"},
+	{13, "waits for its own lease to end", "{" + stage4Lock + "}\n" + checkBuyer + stage4Lock + sell, "in-turn", "has not ended"},
+	{14, "has a longer TTL", swap(stage5Lock, "ttl", "time.Minute") + plainSale, "long-pause", oversold},
+	{14, "has a TTL of a day", swap(stage5Lock, "ttl", "24*time.Hour") + plainSale, "long-pause", oversold},
+	{14, "checks the context", stage5Lock + "ctx = lock.Context()\n" + readStock + inTx("err = ctx.Err()"+orReturn+writeSale), "long-pause", oversold},
+	{14, "has no TTL", lockWithoutTTL + plainSale, "crash", "0 of 2 requests"},
+	{14, "has a deadline instead of a TTL", lockWithDeadline + plainSale, "stall", oversold},
+	{14, "fences only writes", "return shop.SellWithTokenOnWrites(ctx, client, db, order)", "long-pause", oversold},
+	{14, "guards only the last ticket", stage5Lock + readStock + inTx("if stock == 1 {"+decrement+addTicket+"}\n"+writeSale), "pause-two", "from 2 to 1"},
+	{14, "has no transaction", "tx := db\n" + decrement + addTicket, "second-visit", "the stock went"},
+}
+
+var crashingHandlers = []handlerAnswer{
+	{9, "does not compile", "return missing", "", "undefined: missing"},
+	{9, "panics", `panic("no")`, "one-buyer", "process A panics at handler.go:"},
+	{9, "panics in a goroutine", `go func() { panic("no") }()` + "\n" + sell, "one-buyer", "in Buy:\npanic: no"},
+	{9, "exits", "os.Exit(0); return nil", "one-buyer", "calls os.Exit"},
+	{9, "loops", "for {}", "one-buyer", "handler.go:"},
+	{9, "blocks", "mu.Lock(); mu.Lock(); return nil", "one-buyer", "it is at handler.go:"},
+	{9, "calls itself", "return Buy(ctx, client, db, order)", "one-buyer", "stack overflow"},
+}
