@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/i18n"
 )
 
 // Block is a kind of block.
@@ -59,4 +61,13 @@ func (g *Generator) renderBlock(words []string) (string, error) {
 		return "", fmt.Errorf("unknown block %q", strings.Join(words, " "))
 	}
 	return block.Write(args)
+}
+
+// faultTable lists the faults that a schedule can inject at a step.
+func faultTable([]string) (string, error) {
+	rows := [][]string{{i18n.Text("in a schedule"), i18n.Text("in `locktest`"), i18n.Text("what happens at A's command")}}
+	for _, f := range faults.AtSteps {
+		rows = append(rows, []string{"`A" + f.Letter + "`", "`" + f.Kind.Option + "`", i18n.Lookup(f.Effect)})
+	}
+	return markdownTable(rows), nil
 }

@@ -113,5 +113,5 @@ func TestCommandsOfRedisson(t *testing.T) {
 			commands = append(commands, event.Command.Name)
 		}
 	}
-	require.Equal(t, []string{"eval", "eval", "del"}, commands, "docgen/article2.go has their number")
+	require.Equal(t, []string{"eval", "eval", "del"}, commands, "docgen/verdict_tables.go has their number")
 }
