@@ -1,7 +1,10 @@
 package report_test
 
 import (
+	"flag"
 	"net/url"
+	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -112,6 +115,95 @@ func TestFirstScreenOnALaptop(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, filepath.Join(file, "..", "..", readme), filepath.FromSlash(course.Path))
 		require.FileExists(t, filepath.Join("..", "..", readme))
+	}
+	require.Empty(t, c.console)
+}
+
+var screens = flag.String("screens", "", "the folder for the screenshots of TestScreens")
+
+// TestScreens takes screenshots of the page:
+//
+//	go test -tags long ./simulations/report -run TestScreens -args -screens /tmp/screens
+func TestScreens(t *testing.T) {
+	if *screens == "" {
+		t.Skip("it needs a folder: -args -screens FOLDER")
+	}
+	require.NoError(t, os.MkdirAll(*screens, 0o755))
+	c, file, _ := startLab(t)
+	const gcPause = "race=gc-pause&lock=stage2_owner_token"
+	for _, screen := range []struct {
+		name, scheme, address string
+		width                 int
+	}{
+		{"start", "light", "", 1280},
+		{"start-dark", "dark", "", 1280},
+		{"start-all", "light", "", 1280},
+		{"start-360-all", "light", "", 360},
+		{"lesson1", "light", "race=crash-before-expire&lock=article2/setnx-expire&beside=stage1_setnx", 1280},
+		{"lesson2", "light", "race=misdelete&lock=stage1_setnx&beside=stage2_owner_token", 1280},
+		{"lesson4", "light", "race=wait-budget&lock=article3/block-budget&beside=stage4_blocking", 1280},
+		{"lesson5", "dark", "race=overrun&lock=stage4_blocking&beside=stage5_renewal", 1280},
+		{"step", "light", gcPause + "&beside=stage3_lua&step=4", 1280},
+		{"single", "light", gcPause, 1280},
+		{"single-360", "dark", gcPause + "&step=6", 360},
+		{"shop", "light", "shop", 1280},
+		{"shop-run-all", "light", shopPause, 1280},
+		{"shop-beside-all", "dark", shopPause + "&beside=token&step=11", 1280},
+		{"shop-360-all", "dark", "case=crash&handler=script", 360},
+		{"old-360", "light", "race=misdelete&lock=stage5_renewal&step=14", 360},
+		{"wrong", "light", gcPause + "x", 1280},
+		{"quorum", "light", "race=restart-empty&lock=quorum&step=12", 1280},
+		{"schedule", "light", "schedule=AAAtBA&lock=stage2_owner_token&step=8", 1280},
+	} {
+		c.setScreen(screen.width, screen.scheme)
+		c.open(file, screen.address)
+		c.screenshot(filepath.Join(*screens, screen.name+".png"))
+	}
+	require.Empty(t, c.console)
+}
+
+// axeVersion is the release of axe-core, which finds accessibility problems.
+const axeVersion = "4.14.1"
+
+// axeScript returns the source of axe-core. npm downloads it once, into .build.
+func axeScript(t *testing.T) string {
+	folder := filepath.Join("..", "..", ".build", "axe-core-"+axeVersion)
+	file := filepath.Join(folder, "package", "axe.min.js")
+	if _, err := os.Stat(file); err != nil {
+		require.NoError(t, os.MkdirAll(folder, 0o755))
+		fetch := exec.Command("npm", "pack", "--silent", "axe-core@"+axeVersion)
+		fetch.Dir = folder
+		if output, err := fetch.CombinedOutput(); err != nil {
+			require.Empty(t, os.Getenv("REQUIRE_CHROMIUM"), "npm cannot download axe-core: %v\n%s", err, output)
+			t.Skipf("not checked with axe-core, which npm cannot download: %v\n%s", err, output)
+		}
+		unpack := exec.Command("tar", "-xzf", "axe-core-"+axeVersion+".tgz", "package/axe.min.js")
+		unpack.Dir = folder
+		require.NoError(t, unpack.Run())
+	}
+	code, err := os.ReadFile(file)
+	require.NoError(t, err)
+	return string(code)
+}
+
+// axe-core finds no problem, with light and dark colours, on narrow and wide screens. No page is wider than
+// the screen.
+func TestAccessibility(t *testing.T) {
+	c, file, _ := startLab(t)
+	code := axeScript(t)
+	const gcPause = "race=gc-pause&lock=stage2_owner_token"
+	for _, address := range []string{"", gcPause + "&step=9", gcPause + "&beside=stage3_lua&step=9", gcPause + "x", shopPause, shopPause + "&beside=token&step=5"} {
+		c.open(file, address)
+		run[any](c, "%s; undefined", code)
+		run[any](c, `document.querySelectorAll('[hidden]').forEach(element => element.remove())`) // they make axe-core slow
+		for _, scheme := range []string{"light", "dark"} {
+			for _, width := range []int{360, 1280} {
+				c.setScreen(width, scheme)
+				require.LessOrEqual(t, run[int](c, `document.documentElement.scrollWidth`), width, address)
+				violations := run[[]string](c, `axe.run({ resultTypes: ['violations'] }).then(result => result.violations.flatMap(rule => rule.nodes.map(node => rule.id + ': ' + node.html)))`)
+				require.Empty(t, violations, "%s, %s, %d", address, scheme, width)
+			}
+		}
 	}
 	require.Empty(t, c.console)
 }
