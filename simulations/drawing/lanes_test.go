@@ -2,8 +2,10 @@ package drawing_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"unicode"
 	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
@@ -11,6 +13,8 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
 )
 
 // No timeline shows a token. All fit into 80 columns when they are indented by two.
@@ -40,4 +44,45 @@ func TestLanesWithoutA(t *testing.T) {
 	left := drawing.Lanes(explorer.Replay(t, simulations.Stages()[2], explorer.Bounds{Actors: 3}, "BAB").Trace)
 	right := drawing.Lanes(explorer.Replay(t, simulations.Stages()[2], explorer.Bounds{Actors: 3}, "CAC").Trace)
 	require.Equal(t, strings.Count(left, "|"), strings.Count(right, "|"))
+}
+
+// Any command and any reply can be drawn, in lines that are not too long.
+func FuzzAnyCommandCanBeDrawn(f *testing.F) {
+	for _, words := range []string{"", "set", "set|k|v|NX|PX", "set|k|v|PX|nothing", "expire", "expire|k", "pexpire|k|99999999999999999999",
+		"eval", "evalsha|", "get|\x00\xff\n", "ein_sehr_langes_wort_ohne_leerzeichen_das_in_keine_spalte_passt|x", "日本語|日本語|日本語"} {
+		f.Add(words, "ERR syntax error", false)
+		f.Add(words, strings.Repeat("très long ", 30)+"\x1b[31m\r\n", true)
+	}
+	f.Fuzz(func(t *testing.T, words, reply string, none bool) {
+		args := strings.Split(words, "|")
+		command := trace.Command{Name: args[0], Args: args[1:], Reply: trace.Reply{Text: reply, Nil: none}}
+		doing := []trace.Doing{trace.Working, trace.Nothing, trace.Standing}
+		var tr trace.Trace
+		for _, kind := range []trace.Kind{trace.Carried, trace.Sent, trace.Lost, trace.Stopped, trace.StillSends} {
+			tr = append(tr, trace.Event{Kind: kind, Actor: "A", Command: command, Doing: doing}, trace.Event{Kind: kind, Actor: "C", Node: "2", Command: command, Doing: doing})
+		}
+		for line := range strings.Lines(drawing.Lanes(tr)) {
+			line = strings.TrimSuffix(line, "\n")
+			require.LessOrEqual(t, utf8.RuneCountInString(line), 78, line)
+			require.False(t, slices.ContainsFunc([]rune(line), unicode.IsControl), "%q", line)
+		}
+	})
+}
+
+// The words about any conflict fit at the end of a line, in both languages and beside any number of lanes.
+func TestConflictsFitTheLine(t *testing.T) {
+	t.Cleanup(func() { i18n.Use("") })
+	for _, kind := range trace.ConflictKinds() {
+		e := trace.Event{Kind: trace.Carried, Actor: "A", Owner: "B", Command: trace.Command{Name: "GET"}}
+		e.SetConflict(trace.Conflict{Kind: kind, Process: "B"}, 0)
+		for _, language := range []string{"", "zh"} {
+			i18n.Use(language)
+			for _, others := range [][]string{nil, {"B"}, {"B", "C"}, {"B", "C", "D"}} {
+				lanes := drawing.Lanes(trace.Trace{e}, others...)
+				for line := range strings.Lines(lanes) {
+					require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 78, line)
+				}
+			}
+		}
+	}
 }
