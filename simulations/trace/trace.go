@@ -7,6 +7,7 @@ package trace
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -161,4 +162,20 @@ func (tr Trace) Commands() (n int) {
 // Seconds formats a time in seconds, to the millisecond: "10s", "9.9s".
 func Seconds(d time.Duration) string {
 	return strconv.FormatFloat(math.Round(d.Seconds()*1000)/1000, 'f', -1, 64) + "s"
+}
+
+// ordinaryKinds are the events of a run in which processes, the network and Redis work. A process may still be slow.
+var ordinaryKinds = []Kind{
+	Carried, Sent, Subscribed, Unsubscribed, Published, Entered, Told, Failed, Busy, Accepted, Refused, Stopped, WentOn,
+	StillSends, LeaseEnded, StillFree, Stepped, KeyExpired,
+}
+
+// Has reports whether the run has an event of this kind.
+func (t Trace) Has(kind Kind) bool {
+	return slices.ContainsFunc(t, func(e Event) bool { return e.Kind == kind })
+}
+
+// HasFault reports whether a process, the network or a server has failed in the run. A pause does not count.
+func (t Trace) HasFault() bool {
+	return slices.ContainsFunc(t, func(e Event) bool { return !slices.Contains(ordinaryKinds, e.Kind) })
 }
