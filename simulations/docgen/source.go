@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/excerpt"
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/markdown"
 )
 
@@ -30,36 +31,21 @@ func (g *Generator) code(args []string) (string, error) {
 
 // functionIn returns the text of a function, or of a variable such as a script, and of its doc comment.
 func functionIn(file, source, name string) (string, error) {
-	set := token.NewFileSet()
-	parsed, err := parser.ParseFile(set, file, source, parser.ParseComments|parser.SkipObjectResolution)
+	declared, err := declarations.Read(file, source, parser.ParseComments)
 	if err != nil {
 		return "", err
 	}
-	for _, decl := range parsed.Decls {
-		declared, doc := nameAndDoc(decl)
-		if declared != name {
+	for _, d := range declared {
+		if d.Kind == token.TYPE || d.Name() != name {
 			continue
 		}
-		start := decl.Pos()
-		if doc != nil {
-			start = doc.Pos()
+		start := d.Syntax.Pos()
+		if d.Doc != nil {
+			start = d.Doc.Pos()
 		}
-		return source[set.Position(start).Offset:set.Position(decl.End()).Offset], nil
+		return source[d.Positions.Position(start).Offset:d.Positions.Position(d.Syntax.End()).Offset], nil
 	}
 	return "", fmt.Errorf("%s has no function %s", file, name)
-}
-
-// nameAndDoc describes the declaration of a function or of a single variable. For any other, the name is empty.
-func nameAndDoc(decl ast.Decl) (string, *ast.CommentGroup) {
-	switch d := decl.(type) {
-	case *ast.FuncDecl:
-		return d.Name.Name, d.Doc
-	case *ast.GenDecl:
-		if d.Tok == token.VAR && len(d.Specs) == 1 {
-			return d.Specs[0].(*ast.ValueSpec).Names[0].Name, d.Doc
-		}
-	}
-	return "", nil
 }
 
 // diff shows the changes of a function between two files or folders.

@@ -17,6 +17,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"redislocklab/simulations/internal/declarations"
 )
 
 // Source returns the lines of a file without comments, or of one function in it: "lock.go:wait". The name
@@ -43,15 +45,14 @@ func Function(place, name string) ([]string, error) {
 		files = slices.DeleteFunc(files, func(file string) bool { return strings.HasSuffix(file, "_test.go") })
 	}
 	for _, file := range files {
-		set := token.NewFileSet()
-		parsed, err := parser.ParseFile(set, file, nil, 0) // 0: without comments
+		declared, err := declarations.Read(file, nil, 0)
 		if err != nil {
 			return nil, err
 		}
-		for _, decl := range parsed.Decls {
-			if f, ok := decl.(*ast.FuncDecl); ok && f.Name.Name == name {
+		for _, d := range declared {
+			if d.Kind == token.FUNC && d.Name() == name {
 				var out bytes.Buffer
-				if err := format.Node(&out, set, f); err != nil {
+				if err := format.Node(&out, d.Positions, d.Syntax); err != nil {
 					return nil, err
 				}
 				return Lines(append(out.Bytes(), '\n')), nil

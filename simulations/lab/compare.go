@@ -11,7 +11,6 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/excerpt"
 	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
@@ -109,10 +108,10 @@ func explainMissingGet(e workshop.Exercise, files, answer userlock.Files) string
 // comparison has the code that an exercise is about. That is what the answer changes in the starter, and in the reader's
 // lock, whose private names are unknown, all that the same exported functions use.
 type comparison struct {
-	entries       []string                   // the exported functions that use changed
-	changed       []declarations.Declaration // of the answer
-	yours, answer []declarations.Declaration // all that the entries use
-	starter       []declarations.Declaration
+	entries       []string // the exported functions that use changed
+	changed       []piece  // of the answer
+	yours, answer []piece  // all that the entries use
+	starter       []piece
 	answerFile    string
 }
 
@@ -121,33 +120,22 @@ func (l *Lab) newComparison(e workshop.Exercise, files, answerFiles userlock.Fil
 	if err != nil {
 		return comparison{}, err
 	}
-	starter, badStarter := ownDeclarations(starterFiles)
-	answer, badAnswer := ownDeclarations(answerFiles)
-	yours, badFiles := ownDeclarations(files)
+	starter, badStarter := ownPieces(starterFiles)
+	answer, badAnswer := ownPieces(answerFiles)
+	yours, badFiles := ownPieces(files)
 	if err := errors.Join(badStarter, badAnswer, badFiles); err != nil {
 		return comparison{}, err
 	}
-	inStarter := func(d declarations.Declaration) bool { return slices.Equal(linesOf(starter, d.Name), d.Lines) }
+	inStarter := func(p piece) bool { return slices.Equal(linesOf(starter, p.name), p.lines) }
 	c := comparison{starter: starter, answerFile: l.answerFile(e)}
-	for _, d := range answer {
-		if d.Entry && len(slices.DeleteFunc(declarations.Reached(answer, d.Name), inStarter)) > 0 {
-			c.entries = append(c.entries, d.Name)
+	for _, p := range answer {
+		if p.entry && len(slices.DeleteFunc(reachedFrom(answer, p.name), inStarter)) > 0 {
+			c.entries = append(c.entries, p.name)
 		}
 	}
-	c.yours, c.answer = declarations.Reached(yours, c.entries...), declarations.Reached(answer, c.entries...)
+	c.yours, c.answer = reachedFrom(yours, c.entries...), reachedFrom(answer, c.entries...)
 	c.changed = slices.DeleteFunc(slices.Clone(c.answer), inStarter)
 	return c, nil
-}
-
-// ownDeclarations leaves out input.go, which all locks share, and the calls of its explain, which no exercise needs.
-func ownDeclarations(files userlock.Files) ([]declarations.Declaration, error) {
-	own := userlock.Files{}
-	for name, text := range files {
-		if name != "input.go" {
-			own[name] = bytes.ReplaceAll(text, []byte("explain(err)"), []byte("err"))
-		}
-	}
-	return declarations.Parse(own)
 }
 
 // text returns the changes from the reader's code to the answer, if they can be read in that many lines. Otherwise it
@@ -159,9 +147,9 @@ func (c comparison) text(lines int) string {
 	}
 	shown, omitted := slices.Clone(c.changed), []string{}
 	for len(shown) > 1 && height(c.answerBlock(shown)) > lines {
-		least := slices.MinFunc(shown, func(a, b declarations.Declaration) int { return c.countNew(a) - c.countNew(b) })
-		shown = slices.DeleteFunc(shown, func(d declarations.Declaration) bool { return d.Name == least.Name })
-		omitted = append(omitted, least.Name)
+		least := slices.MinFunc(shown, func(a, b piece) int { return c.countNew(a) - c.countNew(b) })
+		shown = slices.DeleteFunc(shown, func(p piece) bool { return p.name == least.name })
+		omitted = append(omitted, least.name)
 	}
 	text := c.answerBlock(shown) + "\n"
 	if len(omitted) > 0 {
@@ -174,34 +162,34 @@ func (c comparison) text(lines int) string {
 }
 
 // answerBlock lists whole declarations of the answer below the name of its file.
-func (c comparison) answerBlock(shown []declarations.Declaration) string {
+func (c comparison) answerBlock(shown []piece) string {
 	var listings []string
-	for _, d := range shown {
-		listings = append(listings, listing(d))
+	for _, p := range shown {
+		listings = append(listings, listing(p))
 	}
 	return "# " + c.answerFile + "\n" + markdown.FoldCode(markdown.Fence("go", strings.Join(listings, "\n")))
 }
 
 // countNew counts the lines of a declaration that the starter does not have.
-func (c comparison) countNew(d declarations.Declaration) int {
-	diff := excerpt.Diff(linesOf(c.starter, d.Name), d.Lines)
+func (c comparison) countNew(p piece) int {
+	diff := excerpt.Diff(linesOf(c.starter, p.name), p.lines)
 	return len(slices.DeleteFunc(diff, func(line string) bool { return line[0] != '+' }))
 }
 
 // sameDesign reports whether the reader's code has the functions of the answer, so that their changes can be read.
 func (c comparison) sameDesign() bool {
-	return !slices.ContainsFunc(c.answer, func(d declarations.Declaration) bool {
-		return strings.HasPrefix(listing(d), "func ") && linesOf(c.yours, d.Name) == nil
+	return !slices.ContainsFunc(c.answer, func(p piece) bool {
+		return strings.HasPrefix(listing(p), "func ") && linesOf(c.yours, p.name) == nil
 	})
 }
 
 // diff returns the changes from the reader's code to that of the answer, declaration by declaration.
 func (c comparison) diff() (text string) {
 	var seen []string
-	for _, d := range slices.Concat(c.answer, c.yours) {
-		if !slices.Contains(seen, d.Name) {
-			seen = append(seen, d.Name)
-			text += strings.Join(excerpt.WithContext(excerpt.Diff(linesOf(c.yours, d.Name), linesOf(c.answer, d.Name)), 2), "")
+	for _, p := range slices.Concat(c.answer, c.yours) {
+		if !slices.Contains(seen, p.name) {
+			seen = append(seen, p.name)
+			text += strings.Join(excerpt.WithContext(excerpt.Diff(linesOf(c.yours, p.name), linesOf(c.answer, p.name)), 2), "")
 		}
 	}
 	return text
@@ -210,21 +198,21 @@ func (c comparison) diff() (text string) {
 // places says where the reader's code begins: "Lock (lock.go:80), Unlock (lock.go:48)".
 func (c comparison) places() string {
 	var places []string
-	for _, d := range c.yours {
-		if linesOf(c.changed, d.Name) != nil || d.Entry && !c.sameDesign() {
-			places = append(places, fmt.Sprintf("`%s (%s:%d)`", d.Name, d.File, d.Line))
+	for _, p := range c.yours {
+		if linesOf(c.changed, p.name) != nil || p.entry && !c.sameDesign() {
+			places = append(places, fmt.Sprintf("`%s (%s:%d)`", p.name, p.file, p.line))
 		}
 	}
 	return strings.Join(places, ", ")
 }
 
-func linesOf(all []declarations.Declaration, name string) (lines []string) {
-	for _, d := range all {
-		if d.Name == name {
-			lines = append(lines, d.Lines...)
+func linesOf(all []piece, name string) (lines []string) {
+	for _, p := range all {
+		if p.name == name {
+			lines = append(lines, p.lines...)
 		}
 	}
 	return lines
 }
 
-func listing(d declarations.Declaration) string { return strings.Join(d.Lines, "") }
+func listing(p piece) string { return strings.Join(p.lines, "") }

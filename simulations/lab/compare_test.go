@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
@@ -69,4 +70,34 @@ func TestComparisonWithTheSameDesignShowsTheChanges(t *testing.T) {
 	starter, err := e.Starter(newLab(t).Root)
 	require.NoError(t, err)
 	require.Regexp(t, `(?m)^ +-.*PEXPIRE(?s:.*)^ +\+.*SetNX`, comparedCode(t, e, starter))
+}
+
+func TestEveryFormOfADirectiveReachesItsScript(t *testing.T) {
+	for directive, embeds := range map[string]bool{
+		"//go:embed lock.lua":               true,
+		"//go:embed\ta.lua  lock.lua":       true,
+		"//go:embed *.lua":                  true,
+		"//go:embed all:*":                  true,
+		`//go:embed "a b.lua" "lock.lua"`:   true,
+		"//go:embed `lock.lua`":             true,
+		"//go:embed unlock.lua":             false,
+		"//go:embed lock.lua.txt":           false,
+		"//go:embed scripts/lock.lua":       false,
+		`//go:embed "my lock.lua"`:          false,
+		"// Write //go:embed lock.lua here": false,
+	} {
+		code := "package p\n\n" + directive + "\nvar source string\n\nfunc Lock() { run(source) }\nfunc unused() {}\n"
+		require.Equal(t, embeds, declarations.Matches(declarations.EmbedPatterns(code), "lock.lua"), directive)
+
+		all, err := ownPieces(userlock.Files{"lock.go": []byte(code), "lock.lua": []byte("return 1")})
+		require.NoError(t, err)
+		want, names := []string{"Lock", "source"}, []string{}
+		if embeds {
+			want = append(want, "lock.lua")
+		}
+		for _, p := range reachedFrom(all, "Lock") {
+			names = append(names, p.name)
+		}
+		require.Equal(t, want, names, directive)
+	}
 }

@@ -2,6 +2,7 @@ package report
 
 import (
 	"go/ast"
+	"go/token"
 	"html/template"
 	"os"
 	"path/filepath"
@@ -114,8 +115,8 @@ func handlerSource(h shopcheck.Handler) (functions []shopFunction) {
 		}
 		delete(remaining, name)
 		calls := map[int]string{}
-		functions = append(functions, shopFunction{d.Function, calls})
-		for node := range ast.Preorder(d.syntax) {
+		functions = append(functions, shopFunction{d.shown, calls})
+		for node := range ast.Preorder(d.Syntax) {
 			if callee := calledName(node); add(callee) {
 				calls[d.lineOf(node.Pos())] = callee
 			}
@@ -135,17 +136,11 @@ func declarationsByName(folder string) map[string]declaration {
 			continue
 		}
 		for _, d := range readDeclarations(filepath.Join(folder, file.Name())) {
-			switch syntax := d.syntax.(type) {
-			case *ast.FuncDecl:
-				if syntax.Recv == nil {
-					named[d.Name] = d
-				}
-			case *ast.GenDecl:
-				for _, spec := range syntax.Specs {
-					if value, ok := spec.(*ast.ValueSpec); ok {
-						named[value.Names[0].Name] = d
-					}
-				}
+			if d.Kind == token.TYPE || d.Receiver != "" {
+				continue
+			}
+			for _, name := range d.Names {
+				named[name.Name] = d
 			}
 		}
 	}

@@ -2,8 +2,6 @@ package report
 
 import (
 	"fmt"
-	"go/ast"
-	"go/parser"
 	"go/token"
 	"maps"
 	"os"
@@ -12,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/picture"
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/trace"
@@ -107,7 +106,7 @@ func sourceLine(row picture.Row) (file string, line int) {
 // functionsOf returns the functions in a file that sent commands.
 func functionsOf(path string, notes map[int][]Note, rows []picture.Row) (functions []Function) {
 	for _, d := range readDeclarations(path) {
-		f := d.withNotes(notes)
+		f := d.shown.withNotes(notes)
 		last := f.Lines[len(f.Lines)-1].Number
 		for i, line := range f.Lines {
 			for _, note := range line.Sent {
@@ -169,41 +168,33 @@ func withoutDistant(lines []Line) (near []Line) {
 	return near
 }
 
-// declaration is a declaration at the top level of a Go file.
+// declaration is a declaration at the top level of a Go file, with its lines as the page shows them.
 type declaration struct {
-	Function
-	syntax    ast.Decl
-	positions *token.FileSet
+	declarations.Declaration
+	shown Function
 }
 
 // readDeclarations returns the declarations of a file; nil if it cannot be read or parsed.
-func readDeclarations(path string) (declarations []declaration) {
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return nil
-	}
-	positions := token.NewFileSet()
-	parsed, err := parser.ParseFile(positions, path, text, parser.SkipObjectResolution)
-	if err != nil {
-		return nil
-	}
+func readDeclarations(path string) (all []declaration) {
+	text, _ := os.ReadFile(path) // an empty text cannot be parsed
+	declared, _ := declarations.Read(path, text, 0)
 	lines := strings.Split(strings.ReplaceAll(string(text), "\r\n", "\n"), "\n")
-	for _, syntax := range parsed.Decls {
-		d := declaration{Function{File: filepath.Base(path)}, syntax, positions}
-		if function, ok := syntax.(*ast.FuncDecl); ok {
-			d.Name = function.Name.Name
+	for _, parsed := range declared {
+		d := declaration{parsed, Function{File: filepath.Base(path)}}
+		if d.Kind == token.FUNC {
+			d.shown.Name = d.Name()
 		}
-		for n := d.lineOf(syntax.Pos()); n <= d.lineOf(syntax.End()); n++ {
+		for n := d.lineOf(d.Syntax.Pos()); n <= d.lineOf(d.Syntax.End()); n++ {
 			code := strings.ReplaceAll(strings.ToValidUTF8(lines[n-1], "?"), "\t", "  ")
-			d.Lines = append(d.Lines, Line{Number: n, Code: code})
+			d.shown.Lines = append(d.shown.Lines, Line{Number: n, Code: code})
 		}
-		declarations = append(declarations, d)
+		all = append(all, d)
 	}
-	return declarations
+	return all
 }
 
 func (d declaration) lineOf(position token.Pos) int {
-	return d.positions.PositionFor(position, false).Line
+	return d.Positions.PositionFor(position, false).Line
 }
 
 // withNotes returns a copy of the function with the notes of each line.

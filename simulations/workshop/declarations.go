@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/declarations"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/userlock"
 )
@@ -46,31 +47,22 @@ func parse(files userlock.Files) (s source, valid bool) {
 	return s, true
 }
 
-// declaration is a name at the top level of a package. That of a method includes its type: "Lock.Unlock".
-type declaration struct {
+// declaredName is a name at the top level of a package. That of a method includes its type: "Lock.Unlock".
+type declaredName struct {
 	name string
 	at   token.Position
 }
 
-func (d declaration) line() string { return fmt.Sprintf("%s:%d", d.at.Filename, d.at.Line) }
+func (d declaredName) line() string { return fmt.Sprintf("%s:%d", d.at.Filename, d.at.Line) }
 
-// declarations returns the names that must be unique in the package.
-func (s source) declarations() (all []declaration) {
-	add := func(prefix string, names ...*ast.Ident) {
-		for _, name := range names {
-			if name.Name != "_" && prefix+name.Name != "init" {
-				all = append(all, declaration{prefix + name.Name, s.positions.Position(name.Pos())})
-			}
-		}
-	}
+// uniqueNames returns the names that must be unique in the package.
+func (s source) uniqueNames() (all []declaredName) {
 	for _, file := range s.files {
-		for _, decl := range file.Decls {
-			switch decl := decl.(type) {
-			case *ast.FuncDecl:
-				add(receiverPrefix(decl), decl.Name)
-			case *ast.GenDecl:
-				for _, spec := range decl.Specs {
-					add("", namesIn(spec)...)
+		for _, d := range declarations.Of(s.positions, file) {
+			for _, identifier := range d.Names {
+				name := strings.TrimPrefix(d.Receiver+"."+identifier.Name, ".")
+				if identifier.Name != "_" && name != "init" {
+					all = append(all, declaredName{name, s.positions.Position(identifier.Pos())})
 				}
 			}
 		}
@@ -78,28 +70,10 @@ func (s source) declarations() (all []declaration) {
 	return all
 }
 
-// receiverPrefix returns "Lock." for a method of Lock or *Lock, and "" for a function.
-func receiverPrefix(function *ast.FuncDecl) string {
-	if function.Recv.NumFields() == 0 {
-		return ""
-	}
-	return strings.TrimPrefix(types.ExprString(function.Recv.List[0].Type), "*") + "."
-}
-
-func namesIn(spec ast.Spec) []*ast.Ident {
-	switch spec := spec.(type) {
-	case *ast.TypeSpec:
-		return []*ast.Ident{spec.Name}
-	case *ast.ValueSpec:
-		return spec.Names
-	}
-	return nil
-}
-
 // clash explains the first name that is declared twice, in one sentence. It returns "" if there is none.
 func (e Exercise) clash(s source) string {
-	seen := map[string]declaration{}
-	for _, second := range s.declarations() {
+	seen := map[string]declaredName{}
+	for _, second := range s.uniqueNames() {
 		first, twice := seen[second.name]
 		seen[second.name] = second
 		if !twice {

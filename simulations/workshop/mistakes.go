@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/scanner"
 	"go/token"
 	"go/types"
@@ -80,22 +79,18 @@ func luaIn(name string, text []byte) (lua string) {
 func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
 	var missing, all []string
 	for name, text := range files {
-		set := token.NewFileSet()
-		file, err := parser.ParseFile(set, name, text, parser.SkipObjectResolution)
-		if err != nil {
-			continue // a script
-		}
-		for _, decl := range file.Decls {
-			function, ok := decl.(*ast.FuncDecl)
+		declared, _ := declarations.Read(name, text, 0) // a script has none
+		for _, d := range declared {
+			function, ok := d.Syntax.(*ast.FuncDecl)
 			if !ok {
 				continue
 			}
 			locked, unlocked := mutexCalls(function)
 			for mutex, position := range locked {
-				line := fmt.Sprintf("%s/%s:%d", e.Folder, name, set.Position(position).Line)
+				line := fmt.Sprintf("%s/%s:%d", e.Folder, name, d.Positions.Position(position).Line)
 				all = append(all, line)
 				if !unlocked[mutex] {
-					missing = append(missing, i18n.Sprintf("%s, in %s: %s is locked here, and %s never unlocks it.", line, function.Name.Name, mutex, function.Name.Name))
+					missing = append(missing, i18n.Sprintf("%s, in %s: %s is locked here, and %s never unlocks it.", line, d.Name(), mutex, d.Name()))
 				}
 			}
 		}
