@@ -106,7 +106,8 @@ func Reference() string {
 	for _, c := range table {
 		variables := strings.Replace(c.namedArguments(), i18n.Text(anyLock), "LOCK", 1)
 		for i, example := range c.Examples {
-			if line := c.makeLine(example.Args); line != "" && (i == 0 || example.inCourse) {
+			isListed := i == 0 || example.inCourse
+			if line := c.makeLine(example.Args); line != "" && isListed {
 				text += fmt.Sprintf("| `%s` | %s | %s |\n", line, i18n.Lookup(cmp.Or(example.Help, example.Note)), variables)
 			}
 		}

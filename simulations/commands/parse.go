@@ -145,7 +145,10 @@ func Settings(words []string) (environment map[string]string, others []string) {
 func isToolVariable(name string) bool {
 	return slices.ContainsFunc(toolVariables, func(pattern string) bool {
 		prefix, suffix, isPattern := strings.Cut(pattern, "%")
-		return name == pattern || isPattern && strings.HasPrefix(name, prefix) && strings.HasSuffix(name, suffix)
+		if !isPattern {
+			return name == pattern
+		}
+		return strings.HasPrefix(name, prefix) && strings.HasSuffix(name, suffix)
 	})
 }
 

@@ -57,7 +57,8 @@ func (g *Generator) renderBlock(words []string) (string, error) {
 	if !found {
 		block, found = g.Blocks[name]
 	}
-	if !found || len(args) < block.Args || len(args) > block.Args && !block.More {
+	tooMany := len(args) > block.Args && !block.More
+	if !found || len(args) < block.Args || tooMany {
 		return "", fmt.Errorf("unknown block %q", strings.Join(words, " "))
 	}
 	return block.Write(args)

@@ -121,8 +121,14 @@ func isRemainingLease(e trace.Event) bool {
 	isLeft := func(reply, tolerance time.Duration) bool { return (e.Ends - e.At - reply).Abs() <= tolerance }
 	const latency = 50 * time.Millisecond // of a real server
 	if n, err := strconv.Atoi(e.Command.Reply.Text); err == nil {
-		return n > 1 && (isLeft(time.Duration(n)*time.Millisecond, latency) || isLeft(time.Duration(n)*time.Second, time.Second))
+		inMilliseconds := isLeft(time.Duration(n)*time.Millisecond, latency)
+		inSeconds := isLeft(time.Duration(n)*time.Second, time.Second)
+		return n > 1 && (inMilliseconds || inSeconds)
 	}
 	reply, err := time.ParseDuration(e.Command.Reply.Text)
-	return err == nil && (isLeft(reply, latency) || e.Command.Name == "ttl" && isLeft(reply, time.Second))
+	if err != nil {
+		return false
+	}
+	inWholeSeconds := e.Command.Name == "ttl" && isLeft(reply, time.Second)
+	return isLeft(reply, latency) || inWholeSeconds
 }

@@ -64,14 +64,18 @@ func Width(text string) (n int) {
 }
 
 func wide(r rune) bool {
-	return unicode.Is(unicode.Han, r) || r >= 0x3000 && r <= 0x303f || r >= 0xff01 && r <= 0xff60
+	isPunctuation := r >= 0x3000 && r <= 0x303f
+	isFullWidthForm := r >= 0xff01 && r <= 0xff60
+	return unicode.Is(unicode.Han, r) || isPunctuation || isFullWidthForm
 }
 
 // parts splits a word where a line may end: not before a closing mark, nor after an opening one.
 func parts(word string) (parts []string) {
 	start, last := 0, rune(0)
 	for i, r := range word {
-		if i > 0 && (wide(last) || wide(r)) && !strings.ContainsRune("，。、；：？！）》」”", r) && !strings.ContainsRune("（《「“", last) {
+		besideWide := wide(last) || wide(r)
+		heldByMark := strings.ContainsRune("，。、；：？！）》」”", r) || strings.ContainsRune("（《「“", last)
+		if i > 0 && besideWide && !heldByMark {
 			parts, start = append(parts, word[start:i]), i
 		}
 		last = r

@@ -77,11 +77,13 @@ func Diff(before, after []string) []string {
 	var out []string
 	i, j := 0, 0
 	for i < len(before) || j < len(after) {
+		bothRemain := i < len(before) && j < len(after)
+		removalKeepsMost := bothRemain && common[i+1][j] >= common[i][j+1]
 		switch {
-		case i < len(before) && j < len(after) && before[i] == after[j]:
+		case bothRemain && before[i] == after[j]:
 			out = append(out, "  "+before[i])
 			i, j = i+1, j+1
-		case j == len(after) || i < len(before) && common[i+1][j] >= common[i][j+1]:
+		case j == len(after) || removalKeepsMost:
 			out = append(out, "- "+before[i])
 			i++
 		default:

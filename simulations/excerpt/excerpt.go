@@ -122,8 +122,10 @@ func Select(code, texts []string) (selected, missing []string) {
 		}
 	}
 	for i, line := range code {
-		switch isFunction := strings.HasPrefix(code[0], "func "); {
-		case keep[i], isFunction && (i == 0 || i == len(code)-1):
+		isFunction := strings.HasPrefix(code[0], "func ")
+		isFirstOrLast := i == 0 || i == len(code)-1
+		switch {
+		case keep[i], isFunction && isFirstOrLast:
 			selected = append(selected, line)
 		case len(selected) > 0 && !strings.HasSuffix(selected[len(selected)-1], "…\n"):
 			selected = append(selected, indentation(line)+"…\n")
@@ -140,9 +142,12 @@ func blockEnd(code []string, i int) int {
 	first, indent := strings.TrimSpace(code[i]), indentation(code[i])
 	for j := i + 1; j < len(code); j++ {
 		text := strings.TrimSpace(code[j])
+		isInside := text == "" || len(indentation(code[j])) > len(indent)
+		isCaseOfBlock := isCase(text) && !isCase(first)
+		closes := strings.HasPrefix(text, "}") || strings.HasPrefix(text, "end")
 		switch {
-		case text == "" || len(indentation(code[j])) > len(indent), isCase(text) && !isCase(first):
-		case j > i+1 && (text[0] == '}' || strings.HasPrefix(text, "end")):
+		case isInside, isCaseOfBlock:
+		case j > i+1 && closes:
 			return j
 		default:
 			return j - 1

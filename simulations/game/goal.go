@@ -65,7 +65,9 @@ func (g *Game) shortestWin(s state) verdict.Report {
 	if s.moves != "" { // if the last move was the best one, or no win was possible before it, nothing changes
 		before := g.shortestWin(s.back(1))
 		rest, follows := strings.CutPrefix(before.Schedule, s.moves)
-		if _, err := explorer.ParseSchedule(rest); before.Verdict == verdict.Holds || follows && err == nil { // "ArA" does not follow "A"
+		_, err := explorer.ParseSchedule(rest)
+		wasBestMove := follows && err == nil // "ArA" does not follow "A"
+		if before.Verdict == verdict.Holds || wasBestMove {
 			return before
 		}
 	}

@@ -115,7 +115,8 @@ func toSchedule(line string) string {
 	}
 	text := []byte(line)
 	for i, c := range text {
-		if 'a' <= c && c <= 'd' && (c != 'c' || i == 0 || text[i-1] >= 'a') {
+		isCrash := c == 'c' && i > 0 && text[i-1] < 'a'
+		if 'a' <= c && c <= 'd' && !isCrash {
 			text[i] = c - 'a' + 'A'
 		}
 	}

@@ -199,7 +199,8 @@ func (c comparison) diff() (text string) {
 func (c comparison) places() string {
 	var places []string
 	for _, p := range c.yours {
-		if linesOf(c.changed, p.name) != nil || p.entry && !c.sameDesign() {
+		beginsOtherDesign := p.entry && !c.sameDesign()
+		if linesOf(c.changed, p.name) != nil || beginsOtherDesign {
 			places = append(places, fmt.Sprintf("`%s (%s:%d)`", p.name, p.file, p.line))
 		}
 	}

@@ -44,7 +44,9 @@ func fit(parts []part, lines int) (text string, complete bool) {
 				room := height(texts[i]) + spare
 				texts[i] = p.text(room)
 				spare = room - height(texts[i])
-				complete = complete && (r > evidence || texts[i] == p.text(allLines))
+				if r <= evidence && texts[i] != p.text(allLines) {
+					complete = false
+				}
 			}
 		}
 	}

@@ -146,7 +146,8 @@ func (r exerciseView) checks(colours markdown.Colours) part {
 		heading = ""
 	}
 	short := heading + codeLines(shortStepList(r.Exercise, r.Judged), colours)
-	if r.Compiler != "" || !r.Done() && r.lines != allLines {
+	failureNeedsRoom := !r.Done() && r.lines != allLines
+	if r.Compiler != "" || failureNeedsRoom {
 		return fixed(short)
 	}
 	return either(helpful, heading+codeLines(stepList(r.Exercise, r.Judged), colours), short)
@@ -226,7 +227,8 @@ func (r exerciseView) commands(complete bool) string {
 func (r exerciseView) again() string {
 	line := func(command string) string { return commands.Fold(markdown.Width-4, i18n.Text("Again:  "), command) }
 	replay := line(commands.Make("exercise", fmt.Sprint(r.Number), r.Last().Replay()))
-	if r.lines != allLines && (height(replay) > 0 || drawing.Width(replay) > markdown.Width-2) {
+	tooLong := height(replay) > 0 || drawing.Width(replay) > markdown.Width-2
+	if r.lines != allLines && tooLong {
 		if r.IsHandler() {
 			return line(commands.Make("exercise", fmt.Sprint(r.Number), r.Last().Step))
 		}

@@ -228,7 +228,8 @@ func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
 	}
 	for _, f := range c.Races {
 		race, _ := races.Find(f.Race)
-		if race.Further() || f.Verdict == verdict.NotOffered && !ranOnServer(f.Race) {
+		ranNowhere := f.Verdict == verdict.NotOffered && !ranOnServer(f.Race)
+		if race.Further() || ranNowhere {
 			continue
 		}
 		text += fmt.Sprintf("| %s | %s | %s | %s | %s |", f.Race, race.About, result(f),
@@ -269,7 +270,8 @@ func everydayTable(c userlock.Conclusion, result func(userlock.Finding) string) 
 	for _, race := range append(races.All(), races.FixedSequences()...) {
 		var shown *userlock.Finding
 		for i, f := range all {
-			if race.Further() && f.Race == race.Name && f.Verdict != verdict.NotOffered && (shown == nil || shown.Verdict != verdict.Broken) {
+			showsBroken := shown != nil && shown.Verdict == verdict.Broken
+			if race.Further() && f.Race == race.Name && f.Verdict != verdict.NotOffered && !showsBroken {
 				shown = &all[i]
 			}
 		}

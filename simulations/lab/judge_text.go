@@ -180,7 +180,10 @@ func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Fin
 		return ""
 	}
 	promises := ""
-	if f.Bounds != nil && (len(f.Checked) < len(c.Explorations[0].Checked) || f.Bounds.ExcuseDelays != nil || lock.Bounds.Check != nil) {
+	hasOwnPromises := func() bool {
+		return len(f.Checked) < len(c.Explorations[0].Checked) || f.Bounds.ExcuseDelays != nil || lock.Bounds.Check != nil
+	}
+	if f.Bounds != nil && hasOwnPromises() {
 		promises = string(f.Invariant)
 		if f.Invariant == judge.Sound { // which every run checks
 			promises = commands.List(f.Checked)

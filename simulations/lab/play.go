@@ -49,7 +49,8 @@ func (l *Lab) play(args arguments) error {
 // explained, or avoided after a game that a person has typed.
 func (l *Lab) endGame(end game.End, moves string) error {
 	isTyped := moves == "" && isTerminal(l.In)
-	if end == game.Won || (isTyped && l.fromMake) {
+	avoidsMessage := isTyped && l.fromMake
+	if end == game.Won || avoidsMessage {
 		return nil
 	}
 	if isTyped && l.interactive() {

@@ -30,7 +30,8 @@ func Main(args []string) {
 		args = argumentsFromMake(call)
 	}
 	args = applySettings(args, os.Stderr)
-	if len(args) > 0 && strings.HasPrefix(args[0], "-") || slices.Contains(args, "--help") || slices.Contains(args, "-h") {
+	beginsWithOption := len(args) > 0 && strings.HasPrefix(args[0], "-")
+	if beginsWithOption || slices.Contains(args, "--help") || slices.Contains(args, "-h") {
 		args = []string{"help"}
 	}
 	os.Args = []string{os.Args[0], "-test.run=.", "-test.timeout=0"}

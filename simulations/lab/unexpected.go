@@ -63,7 +63,13 @@ func (l *Lab) checkStage(name string) error {
 
 // isExpected reports whether a run has the verdict want, which is "" for any. If it breaks a promise, it must be that one.
 func isExpected(r verdict.Report, want verdict.Verdict, promise judge.Invariant) bool {
-	return want == "" || r.Verdict == want && (want != verdict.Broken || r.Violation.Invariant == promise)
+	switch want {
+	case "":
+		return true
+	case verdict.Broken:
+		return r.Verdict == want && r.Violation.Invariant == promise
+	}
+	return r.Verdict == want
 }
 
 const (

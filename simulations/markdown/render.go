@@ -42,7 +42,8 @@ func Render(markdown string, c Colours) string {
 	}
 	for line := range strings.Lines(markdown) {
 		line = strings.TrimRight(line, "\n")
-		if fence == "" && (line == "" || strings.ContainsAny(line[:1], "<#-") || strings.HasPrefix(line, "```")) {
+		endsParagraph := line == "" || strings.ContainsAny(line[:1], "<#-") || strings.HasPrefix(line, "```")
+		if fence == "" && endsParagraph {
 			flush()
 		}
 		switch {

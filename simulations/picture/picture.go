@@ -59,7 +59,8 @@ func (p plan) draw(steps []drawing.Step, broken bool) Picture {
 	before := trace.Event{}
 	for i, step := range steps {
 		row := p.row(before, step)
-		row.Clash = broken && (i+1 == len(steps) || i+1 == steps[len(steps)-1].Against)
+		inLastConflict := i+1 == len(steps) || i+1 == steps[len(steps)-1].Against
+		row.Clash = broken && inLastConflict
 		if step.At > before.At {
 			drawn.Height += line // time passes
 		}

@@ -168,7 +168,8 @@ func (p plan) arrow(r *Row, x int) (end int, drawn bool) {
 // section.
 func (p plan) owners(r *Row, before trace.Event) {
 	for i, lease := range r.Nodes {
-		if lease.Owner != "" && (i >= len(before.Nodes) || before.Nodes[i].Owner != lease.Owner) {
+		ownerChanged := i >= len(before.Nodes) || before.Nodes[i].Owner != lease.Owner
+		if lease.Owner != "" && ownerChanged {
 			r.write(Words{X: p.node(i) + 11}, 4, []string{lease.Owner})
 		}
 	}

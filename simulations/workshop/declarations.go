@@ -125,7 +125,8 @@ func (s source) missingMethod(wanted []method) (reason, advice string) {
 		if found == nil {
 			return i18n.Sprintf("the lock has no method %s", m.name), i18n.Text("The next step is to add this method:") + declaration
 		}
-		if shapeOf(found) != m.shape || m == lockMethod && worksOnCopy(found, methods.Lookup(pkg, "TryLock")) {
+		locksACopy := m == lockMethod && worksOnCopy(found, methods.Lookup(pkg, "TryLock"))
+		if shapeOf(found) != m.shape || locksACopy {
 			at := s.positions.Position(found.Obj().Pos())
 			return i18n.Sprintf("the method %s has another signature", m.name),
 				i18n.Sprintf("The next step is to give the method in %s, line %d, exactly this signature:", at.Filename, at.Line) + declaration

@@ -84,8 +84,9 @@ func readFiles(folder string, wanted func(name string) bool) (userlock.Files, er
 	for _, entry := range entries {
 		name := entry.Name()
 		ext := filepath.Ext(name)
+		isCode := ext == ".go" || ext == ".lua"
 		hidden := strings.ContainsAny(name[:1], "._") // editors create such files
-		if ext != ".go" && ext != ".lua" || hidden || entry.IsDir() || !wanted(name) {
+		if !isCode || hidden || entry.IsDir() || !wanted(name) {
 			continue
 		}
 		files[name], err = readCode(filepath.Join(folder, name))

@@ -45,7 +45,8 @@ func Read(args []string) (call Call, found bool) {
 	for _, word := range slices.Sorted(slices.Values(args[3:])) {
 		name, _, _ := strings.Cut(word, "=")
 		isExact := slices.Contains(variablesOf(commands.All()...), name)
-		if isExact || !isNested() && !isForMake(name) {
+		isFromUser := !isNested() && !isForMake(name)
+		if isExact || isFromUser {
 			call.Typed = append(call.Typed, word)
 		}
 	}
