@@ -1,6 +1,8 @@
 package userlock
 
 import (
+	"strings"
+
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
@@ -110,4 +112,19 @@ func (s *session) ruleSteps() (steps []step) {
 func skipStressTest(f Finding) Finding {
 	f.Verdict, f.Reason = verdict.NotOffered, i18n.Text("its result would depend on the Go scheduler")
 	return f
+}
+
+// ruleSchedule returns the value of SCHEDULE that repeats the calls of a rule: "rule:two-names".
+func ruleSchedule(name string) string {
+	return "rule:" + strings.NewReplacer(": ", "-", ", ", "-", " ", "-").Replace(name)
+}
+
+// ruleReplayStep returns the step of the rule that the schedule of the request names.
+func (s *session) ruleReplayStep() (step, bool) {
+	for _, rule := range s.ruleSteps() {
+		if ruleSchedule(rule.RuleName) == s.Schedule {
+			return rule, true
+		}
+	}
+	return step{}, false
 }

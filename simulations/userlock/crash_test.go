@@ -1,13 +1,24 @@
 package userlock
 
 import (
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
 	"testing"
 
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
-
-	"github.com/stretchr/testify/require"
+	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/verdict"
 )
 
 // The judge's own test fails if a run does not repeat. That says nothing about the lock, whatever the test is called.
@@ -36,4 +47,167 @@ func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
 			require.Equal(t, c == cause.Fatal || c == cause.Exit, fatal != "", c)
 		}
 	}
+}
+
+// panickingLock panics after its acquisition, in the way that the variable PANIC names. A comment marks each line.
+const panickingLock = `package lock
+
+import (
+	"context"
+	"crypto/rand"
+	"os"
+	"sync"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+type Lock struct {
+	client redis.UniversalClient
+	key    string
+	mu     sync.Mutex
+	cancel context.CancelFunc
+}
+
+func New(client redis.UniversalClient, name string) *Lock { return &Lock{client: client, key: name} }
+
+func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	return l.client.SetNX(ctx, l.key, rand.Text(), ttl).Result()
+}
+
+func (l *Lock) Unlock(ctx context.Context) error {
+	l.misbehave(os.Getenv("PANIC"))
+	return l.client.Del(ctx, l.key).Err()
+}
+
+func (l *Lock) misbehave(how string) {
+	defer time.Sleep(time.Second)
+	var group sync.WaitGroup
+	ended, cancel := context.WithCancel(context.Background())
+	cancel()
+	done := make(chan int)
+	switch how {
+	case "literal":
+		go func() { panic(how) }() // literal
+	case "method":
+		go l.fail(1, 2, 3)
+	case "timer":
+		time.AfterFunc(time.Millisecond, func() { panic(how) }) // timer
+	case "context":
+		context.AfterFunc(ended, func() { panic(how) }) // context
+	case "group":
+		group.Go(func() { panic(how) }) // group
+	case "close":
+		defer close(done) // close
+		close(done)
+		done = make(chan int)
+	case "mutex":
+		defer l.mu.Unlock() // mutex
+	case "cancel":
+		defer l.cancel() // cancel
+	case "exit":
+		os.Exit(1)
+	case "none":
+		go generic(1)
+		go generic[int](1)
+		go close(done)
+		go func() {
+			defer rescue()
+			panic(how)
+		}()
+	}
+}
+
+func (l *Lock) fail(_ time.Duration, rest ...int) { _ = rest[len(rest)] } // method
+func generic[T any](T)                            {}
+func rescue()                                     { recover() }
+`
+
+func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
+	testlevel.Normal(t)
+	lock := Lock{Folder: writeFolder(t, map[string]string{"lock.go": panickingLock}), Race: "crash-before-expire", Offline: true}
+	built, err := lock.build(t.Context(), root)
+	require.NoError(t, err)
+	defer built.remove()
+	runChild := func(how string) outcome {
+		t.Setenv("PANIC", how)
+		child, err := built.judge(t.Context(), request{Lock: lock}, func(Finding) {})
+		require.NoError(t, err)
+		return child
+	}
+	require.Contains(t, runChild("exit").exit.calls, "TryLock(), Unlock()")
+	judge := func(how string) Finding {
+		child := runChild(how)
+		require.Zero(t, child.Remaining, "%s has ended the process: %s", how, child.exit.crash())
+		return child.Last()
+	}
+	require.Equal(t, verdict.Holds, judge("none").Verdict)
+	for i, line := range strings.Split(panickingLock, "\n") {
+		_, how, marked := strings.Cut(line, " // ")
+		if !marked {
+			continue
+		}
+		found := judge(how)
+		require.Equal(t, cause.Panic, found.Cause, how)
+		require.Equal(t, []string{fmt.Sprint("lock.go:", i+1)}, regexp.MustCompile(`lock\.go:\d+`).FindAllString(found.Run.String(), -1), how)
+		require.Regexp(t, `TryLock\(\) = true, Unlock\(\)`, found.Run.Calls, how)
+		require.NotEmpty(t, found.Run.Trace, how)
+	}
+}
+
+// fragileLock is stage 3, with a function around its Unlock.
+type fragileLock struct {
+	locks.Locker
+	around func(l *fragileLock, call func() error) error
+	state  bool
+}
+
+func (l *fragileLock) Unlock(ctx context.Context) error {
+	return l.around(l, func() error { return l.Locker.Unlock(ctx) })
+}
+
+func fragileSubject(around func(l *fragileLock, unlock func() error) error) locks.Subject {
+	stage := simulations.Stages()[2]
+	return locks.Subject{Name: "fragile", New: func(client redis.UniversalClient, name string) locks.Locker {
+		return &fragileLock{Locker: stage.New(client, name), around: around}
+	}}
+}
+
+var panicsIfUnlockFails = fragileSubject(func(l *fragileLock, unlock func() error) error {
+	if unlock() != nil {
+		panic("Unlock has failed")
+	}
+	return nil
+})
+
+func TestPanicInARunHasThatRun(t *testing.T) {
+	race, err := races.Find("misdelete")
+	require.NoError(t, err)
+	bounds := explorer.Bounds{Actors: 2, Expiries: 1}
+	explored := explorer.Explore(t, panicsIfUnlockFails, bounds)
+	require.Positive(t, explored.Schedules)
+	replayed := explorer.Replay(t, panicsIfUnlockFails, bounds, explored.Schedule)
+	require.Equal(t, explored.String(), replayed.String())
+	for _, run := range []verdict.Report{explored, simulations.NewRunner(panicsIfUnlockFails).Play(t, race.Scenario)} {
+		require.Equal(t, cause.Panic, run.Cause)
+		require.NotEmpty(t, run.Trace)
+		require.Contains(t, run.String(), "TryLock() = true, Unlock()")
+	}
+}
+
+// The lab ends the goroutines of a process that crashes, which runs their deferred calls. A real crash does not.
+func TestDeferredCallsOfACrashedProcessDoNotCount(t *testing.T) {
+	subject := fragileSubject(func(l *fragileLock, unlock func() error) error {
+		defer func() {
+			if l.state {
+				panic("unlock of unlocked mutex")
+			}
+		}()
+		l.state = true
+		err := unlock()
+		l.state = false
+		return err
+	})
+	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, OnlyCrashes: true}
+	explorer.Explore(t, subject, bounds).Require(t, verdict.Holds, "")
 }
