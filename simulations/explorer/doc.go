@@ -45,7 +45,7 @@
 //   - If the last request of a process was lost, its key may stay, unless it calls the lock again (LostOne in
 //     judge/holder.go).
 //   - If the last command or reply of a holder was late or lost, it may be told of a loss too early (Delayed there).
-//   - A request that arrives late may leave a key for one TTL (judge/late_request.go).
+//   - A request that arrives late may leave a key for one TTL (ExecutedLate in judge/calls.go).
 //   - A waiter that was paused or awaited a reply may give up after its timeout, but must not report success then
 //     (judge/calls.go).
 //

@@ -1,6 +1,6 @@
 // Package judge decides who owns the lock, from what Redis holds, and which promises are broken. Begin with judge.go;
-// then calls.go (what the locks report), server.go and owner.go (what Redis holds), admission.go (locks whose key does
-// not show the owner), handoff.go, must_own.go (what a race expects), steps.go (what only the explorer can judge),
+// then calls.go (what the locks report), server.go (what Redis holds), owner.go (who owns the lock, and who must in a
+// race), admission.go (locks whose key does not show the owner), handoff.go, steps.go (what only the explorer can judge),
 // record.go, holder.go and promises.go.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.

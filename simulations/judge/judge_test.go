@@ -2,6 +2,7 @@ package judge_test
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -85,4 +86,118 @@ func TestShortLeaseIsShownAtItsEnd(t *testing.T) {
 	last := j.Trace()[len(j.Trace())-1]
 	require.Equal(t, trace.LeaseEnded, last.Kind)
 	require.Equal(t, trace.ShortLease, last.Conflict.Kind)
+}
+
+const lease = 10 * time.Second
+
+// newJudgeByAdmission returns a judge, and a function that lets a process execute a command after which the lock is free
+// or not.
+func newJudgeByAdmission(extraLease time.Duration, holders ...*judge.Holder) (j *judge.Judge, execute func(by *judge.Holder, free bool)) {
+	now := judge.Admission{Free: true}
+	j = newJudge(&singleKey{}, holders...)
+	j.JudgeByAdmission(func() judge.Admission { return now }, extraLease)
+	return j, func(by *judge.Holder, free bool) {
+		now = judge.Admission{Free: free, Data: now.Data + "."}
+		j.Executed(by, trace.Event{Kind: trace.Carried})
+	}
+}
+
+// What a waiter that crashed has left behind may block the others for one lease, although no process holds the lock.
+func TestCrashedWaiterMayBlockForOneLease(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a, b, c := &judge.Holder{Name: "A", TTL: lease}, &judge.Holder{Name: "B", TTL: lease}, &judge.Holder{Name: "C", TTL: lease, Waits: true}
+		j, execute := newJudgeByAdmission(0, a, b, c)
+		execute(a, false)
+		j.Acquired(a)
+		execute(b, false)
+		b.Dead = true
+		a.Inside = false
+		execute(a, false)
+		j.Unlocked(a)
+		require.Nil(t, j.Owner())
+		wait := func(d time.Duration) {
+			for range d / time.Second {
+				time.Sleep(time.Second)
+				j.Observe(nil)
+			}
+		}
+		wait(lease)
+		require.Empty(t, j.Violations())
+		wait(3 * time.Second)
+		require.Equal(t, judge.BoundedWait, j.Violations()[0].Invariant)
+	})
+}
+
+// A lock may round the lease of a crashed holder up.
+func TestRoundedLeaseOfACrashedHolder(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a, b := &judge.Holder{Name: "A", TTL: lease}, &judge.Holder{Name: "B", TTL: lease}
+		j, execute := newJudgeByAdmission(time.Second, a, b)
+		execute(a, false)
+		a.Dead = true
+		time.Sleep(lease + time.Second/2)
+		j.Refused(b)
+		require.Empty(t, j.Violations())
+		time.Sleep(time.Second)
+		j.Refused(b)
+		require.Equal(t, judge.NoOrphan, j.Violations()[0].Invariant)
+	})
+}
+
+// A process that has lost the lock before its call returns breaks the promise only then. Until then, the state has to
+// differ from that after a lease that has ended.
+func TestStateHasWhoLetOthersIn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		state := func(by int) (string, *judge.Judge) {
+			holders := []*judge.Holder{{Name: "A", TTL: lease}, {Name: "B", TTL: lease}}
+			j, execute := newJudgeByAdmission(0, holders...)
+			j.BeginAcquire(holders[0])
+			execute(holders[0], false)
+			execute(holders[by], true)
+			text := j.State(nil)
+			j.Acquired(holders[0])
+			return text, j
+		}
+		released, sound := state(0)
+		deprived, broken := state(1)
+		require.Nil(t, sound.Broken())
+		require.Equal(t, judge.OwnerOnly, broken.Broken().Invariant)
+		require.NotEqual(t, released, deprived)
+	})
+}
+
+// At the end of a lease, a waiter can acquire the lock before the judge has seen it free.
+func TestLockIsAcquiredAtTheEndOfTheLease(t *testing.T) {
+	tooEarly := []judge.Invariant{judge.OwnerOnly}
+	for _, test := range []struct {
+		extraLease, after time.Duration
+		want              []judge.Invariant
+	}{
+		{0, lease - time.Millisecond, tooEarly},
+		{0, lease - 1, nil},
+		{0, lease, nil},
+		{time.Second, lease - time.Millisecond, tooEarly},
+		{time.Second, lease, nil},
+		{-time.Second, lease - time.Second - time.Millisecond, tooEarly},
+		{-time.Second, lease - time.Second, nil},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			a, b := &judge.Holder{Name: "A", TTL: lease}, &judge.Holder{Name: "B", TTL: lease, Waits: true}
+			j, execute := newJudgeByAdmission(test.extraLease, a, b)
+			time.Sleep(time.Nanosecond) // a command takes at least 1 ns
+			execute(a, false)
+			j.Acquired(a)
+			time.Sleep(test.after)
+			j.BeginAcquire(b)
+			execute(b, false)
+			j.Acquired(b)
+			var broken []judge.Invariant
+			for _, violation := range j.Violations() {
+				if violation.Invariant == judge.OwnerOnly {
+					broken = append(broken, violation.Invariant)
+				}
+			}
+			require.Equal(t, test.want, broken, "%+v", test)
+		})
+	}
 }
