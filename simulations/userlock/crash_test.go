@@ -3,7 +3,9 @@ package userlock
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -17,6 +19,7 @@ import (
 	"redislocklab/simulations/internal/parent"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
@@ -210,4 +213,43 @@ func TestDeferredCallsOfACrashedProcessDoNotCount(t *testing.T) {
 	})
 	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, OnlyCrashes: true}
 	explorer.Explore(t, subject, bounds).Require(t, verdict.Holds, "")
+}
+
+// endsTwice exits if first is true, and again in its next call, which is in the next child.
+const endsTwice = `
+func (l *Lock) endIf(first bool) {
+	if os.Remove(MARKER) == nil {
+		os.Exit(4)
+	}
+	if first {
+		_ = os.WriteFile(MARKER, nil, 0o600)
+		os.Exit(3)
+	}
+}
+`
+
+// A child that ends before its first step has no finding, and must not change those of the child before it.
+func TestLaterChildThatEndsEarlyKeepsTheResults(t *testing.T) {
+	testlevel.Long(t)
+	t.Parallel()
+	marker := filepath.Join(t.TempDir(), "ended")
+	source := strings.ReplaceAll(endsTwice, "MARKER", strconv.Quote(marker))
+	source = lockWithToken("\"crypto/rand\"\n\t\"os\"", "rand.Text()") + source
+	source = strings.Replace(source, "	return l.client.Eval(", "	l.endIf(l.token == \"\")\n	return l.client.Eval(", 1)
+	lock := Lock{Folder: writeFolder(t, map[string]string{"lock.go": source}), Bounds: explorer.Bounds{Expiries: noExpiry}}
+	together, err := BuildTogether(t.Context(), root, []Lock{lock})
+	require.NoError(t, err)
+	defer together.Remove()
+	lock.Together = together
+
+	for step, length := range map[string]int{"a rule": 0, "a sequence": 2} { // the first one that calls Unlock before TryLock
+		lock.Length = length
+		c := conclude(t, lock)
+		require.Equal(t, only(judge.Sound), c.Broken, "%s: %s", step, c.Reason)
+		require.True(t, c.Incomplete, step)
+		require.Empty(t, c.Reason, step)
+		require.Equal(t, length > 0, c.Last().Sequences, step)
+		require.Equal(t, cause.Exit, c.Last().Cause, step)
+		require.Contains(t, c.Methods, "TryLock", step)
+	}
 }

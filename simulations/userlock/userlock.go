@@ -191,6 +191,13 @@ func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Jud
 			request.Remaining, request.RealTime, request.MetLimit = 0, child.ending.Brief, child.ending.Kind == parent.MetLimit
 			continue
 		}
+
+		// If a later child ends before its first step, no finding is about that end, and those so far remain valid.
+		if request.Remaining > 0 && len(child.Findings) == 0 {
+			all.Printed += child.Printed
+			all.Incomplete = true
+			return all.printable(), nil
+		}
 		all.add(child.Judged)
 		if child.Remaining == 0 {
 			return all.printable(), nil
@@ -202,7 +209,7 @@ func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Jud
 		if request.Remaining == 0 || l.Checklist != nil { // a checklist ends at the first step that does not hold
 			return all.printable(), nil
 		}
-		if !canContinue || starts == maxStarts {
+		if !canContinue || starts >= maxStarts {
 			all.Incomplete = true
 			return all.printable(), nil
 		}
