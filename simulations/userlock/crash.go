@@ -20,10 +20,18 @@ type exit struct {
 	at      string // the line of the lock
 	detail  string // the fatal line of the Go runtime, the function that exits, or the state of a blocked goroutine
 	calls   string // see parent.Ending
-	reason  string // why the lock cannot be judged; "": it is a crash
+	reason  string // why the lock cannot be judged, unless it has crashed
 
 	sequence string // of calls, in which the process has ended; "": none
 }
+
+// crashes are the causes of an exit that are the fault of the lock. crashParts has a sentence for each.
+var crashes = []cause.Cause{
+	cause.Fatal, cause.Exit, cause.SilentExit, cause.Deadlock, cause.BlockedGoroutine, cause.OpenSubscription, cause.OutOfMemory, cause.Stuck,
+}
+
+// crashed reports whether the lock has ended the process by its own fault.
+func (e exit) crashed() bool { return slices.Contains(crashes, e.cause) }
 
 // crash says how the lock has ended the process, and where; "" if it has not.
 func (e exit) crash() string {

@@ -31,7 +31,28 @@ func TestExplainAFailedTest(t *testing.T) {
 		require.Equal(t, "printed\n", printed)
 		require.Equal(t, cause.Irreproducible, e.cause)
 		require.NotEmpty(t, e.reason)
-		require.Empty(t, e.crash())
+		require.False(t, e.crashed())
+	}
+}
+
+func TestFirstCrashCountsMoreThanAReason(t *testing.T) {
+	killed, refused := exit{cause: cause.Killed, reason: "killed"}, exit{cause: cause.ProgramRefused, reason: "refused"}
+	stuck, silent := exit{cause: cause.Stuck}, exit{cause: cause.SilentExit}
+	for _, test := range []struct {
+		exits   []exit
+		decides exit
+		reason  string
+	}{
+		{[]exit{killed, refused}, killed, "killed"},
+		{[]exit{stuck, silent}, stuck, ""},
+		{[]exit{killed, stuck, silent}, stuck, "killed"},
+		{[]exit{stuck, killed, refused}, stuck, "killed"},
+	} {
+		var j Judged
+		for _, e := range test.exits {
+			j.processEnded(e)
+		}
+		require.Equal(t, Judged{Cause: test.decides.cause, Crash: test.decides.crash(), Reason: test.reason, ended: test.decides}, j)
 	}
 }
 
@@ -39,9 +60,7 @@ func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
 	for language, name := range map[string]string{"en": " handler", "zh": "你的代码"} {
 		i18n.Use(language)
-		for _, c := range []cause.Cause{
-			cause.Fatal, cause.Exit, cause.SilentExit, cause.Deadlock, cause.BlockedGoroutine, cause.OpenSubscription, cause.OutOfMemory, cause.Stuck,
-		} {
+		for _, c := range crashes {
 			j := Judged{}
 			j.processEnded(exit{cause: c, culprit: cause.Handler, at: "a.go:4", detail: "detail"})
 			sentence, fatal := j.CrashParts()

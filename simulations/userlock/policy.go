@@ -106,7 +106,7 @@ func (o *outcome) withdrawReactions(feature string) {
 		return
 	}
 	report := verdict.OfMissingFeature(feature)
-	if o.exit.crash() != "" && !o.Last().OnServer {
+	if o.exit.crashed() && !o.Last().OnServer {
 		o.exit = exit{cause: report.Cause, reason: report.Reason}
 	}
 	for i, f := range o.Findings {

@@ -44,7 +44,7 @@ type Judged struct {
 	// OnlyCrashes: only the first half of the promise no-orphan counts.
 	OnlyCrashes bool
 
-	// Incomplete: the judge has skipped the remaining steps, because the lock ended the process too often.
+	// Incomplete: the judge has skipped the remaining steps, because the lock has ended the process.
 	Incomplete bool
 }
 
@@ -81,71 +81,86 @@ func (j *Judged) add(next Judged) {
 	*j = next
 }
 
-// processEnded records how the lock has ended the process in the last step. It returns whether it makes sense
-// to continue with the next step: after a simulated race, it does not.
+// processEnded records how the process has ended in the last step, and reports whether another child should take the
+// steps after it. It should not if they would end in the same way, as the other races would after a simulated one.
 func (j *Judged) processEnded(e exit) (canContinue bool) {
 	last := j.Last()
-	if e.sequence != "" && e.reason == "" {
-		j.Findings[len(j.Findings)-1] = last.endedBy(e)
+	switch {
+	case e.crashed() && e.sequence != "":
+		j.replaceLast(last.crashedInSequence(e))
+		return true
+	case last.RuleName != "":
+		j.replaceLast(last.endedInRule(e))
 		return true
 	}
-	if last.RuleName == "" {
-		if j.Crash == "" && (j.Reason == "" || e.reason == "") {
-			j.Cause, j.ended = e.cause, e
-		}
-		j.Reason, j.Crash = cmp.Or(j.Reason, e.reason), cmp.Or(j.Crash, e.crash())
-		return e.reason == "" && last.Bounds != nil || last.OnServer // a program may exit when it loses its lock
-	}
-	last.Verdict, last.Message = verdict.Broken, e.crash() // the lock breaks the rule by ending the process
-	if e.reason != "" {
-		last = last.with(verdict.Report{Verdict: verdict.NotJudged, Reason: e.reason})
-	}
-	last.Cause, last.Transcript = e.cause, e.calls
-	j.Findings[len(j.Findings)-1] = last
-	return true
+	j.keepFirstExit(e)
+	crashedInExploration := e.crashed() && last.Bounds != nil
+	return crashedInExploration || last.OnServer // a program may exit when it loses its lock
 }
 
-// Finding is the result of one step: a race, an exploration, sequences of calls, or rules of the contract. The child
-// process returns it as JSON.
+func (j *Judged) replaceLast(f Finding) { j.Findings[len(j.Findings)-1] = f }
+
+// keepFirstExit records the first crash, and the first reason not to judge. For Cause, a crash counts more than a reason.
+func (j *Judged) keepFirstExit(e exit) {
+	if !e.crashed() {
+		j.Reason = cmp.Or(j.Reason, e.reason)
+	}
+	firstExit := j.ended == exit{}
+	firstCrash := e.crashed() && !j.ended.crashed()
+	if firstExit || firstCrash {
+		j.ended, j.Cause, j.Crash = e, e.cause, e.crash()
+	}
+}
+
+// Finding is the result of one step. The child process returns it as JSON. There are five kinds of step:
+//
+//	a race              has Race
+//	an exploration      has Bounds
+//	sequences of calls  have Sequences
+//	a single rule       has RuleName
+//	several rules       of a Checklist have Group, if they are a RuleGroup with a Number
+//
+// The replay of an interleaving and a situation of the ticket shop have none of these. The fields for other kinds are zero.
 type Finding struct {
+	// Every step has these.
 	Step    string
 	Verdict verdict.Verdict // "": the step has not finished
 	Reason  string          // why it is not judged
 	Cause   cause.Cause     // of a run that the lock has ended, or of Reason; decisions read this, and never a sentence
+	Lease   time.Duration   // that the lock sets for world.TTL; 0: that TTL
 
-	// What the step tries. All are zero for a schedule that is replayed, and for rules that are no RuleGroup.
-	Race       string           // its name
-	OnServer   bool             // the race runs in real time: on the server of REDIS_URL, or for a program on one that the judge has started
-	Bounds     *explorer.Bounds // of an exploration
-	Sequences  bool             // short sequences of calls, or one that is replayed
-	Group      int              // the Number of a RuleGroup
-	RuleName   string           // of a single rule of the contract
-	Convention bool             // the rule is a convention of this project's locks, and not a general one
+	// These describe a race.
+	Race     string // its name
+	OnServer bool   // it runs in real time: on the server of REDIS_URL, or for a program on one that the judge has started
 
-	// InvalidArguments: the rule passes some, such as a nil client.
-	InvalidArguments bool
-	// OverlapsCalls: the rule calls a lock object while another call on it runs.
-	OverlapsCalls bool
-	// SharesObject: the rule is about goroutines that share a lock object.
-	SharesObject bool
-
-	Lease     time.Duration     // that the lock sets for world.TTL; 0: that TTL
-	Rules     int               // checked
-	Schedules int               // executed, or sequences
+	// These describe a search: an exploration, or sequences of calls.
+	Bounds    *explorer.Bounds  // of the exploration
+	Sequences bool              // the step tries short sequences of calls, or replays one
 	Length    int               // the search has completed the sequences of up to so many steps
-	Commands  int               // sent in the run
-	Checked   []judge.Invariant // promises that an exploration or the sequences have checked
+	Schedules int               // how many schedules or sequences were executed
+	Checked   []judge.Invariant // the promises that were checked
 
-	// These explain a verdict other than Holds.
-	Invariant judge.Invariant // that is broken; "": a rule of the contract
-	Rule      string          // that is broken, in one sentence
-	Asked     string          // the line that checks the rule: "contract/common.go:120"
-	Message   string          // of a step without a run: what a rule expected and what happened, or how the process ended
+	// These describe a single rule of the contract.
+	RuleName         string
+	Convention       bool // it is a convention of this project's locks, and not a general rule
+	InvalidArguments bool // it passes some, such as a nil client
+	OverlapsCalls    bool // it calls a lock object while another call on it runs
+	SharesObject     bool // it is about goroutines that share a lock object
+
+	// These describe a step with one rule or several. It ends at the first rule that does not hold.
+	Group      int    // the Number of a RuleGroup
+	Rules      int    // how many rules have held
+	Rule       string // the rule that does not hold, in one sentence
+	Asked      string // the line that checks it: "contract/common.go:120"
+	Transcript string // what led to its failure: see contract.Failure
+	Admitted   bool   // TryLock has succeeded wrongly: see contract.Failure
+
+	// These explain the verdict of any step.
+	Invariant judge.Invariant // the promise that is broken; "": none, or a rule of the contract
 	Run       *verdict.Report // the run that decides; nil: there is none
+	Commands  int             // how many were sent in that run
+	Message   string          // of a step without a run: what a rule expected and what happened, or how the process ended
 	Trace     trace.Trace     // of a handler's run, which Message draws
-
-	Transcript string // of a broken rule: see contract.Failure
-	Admitted   bool   // likewise
 
 	// Story is Run as a timeline, or Message.
 	Story string `json:"-"`
@@ -159,6 +174,17 @@ type Finding struct {
 func (f Finding) with(r verdict.Report) Finding {
 	f.Verdict, f.Cause, f.Reason, f.Invariant = r.Verdict, r.Cause, r.Reason, r.Violation.Invariant
 	f.Commands, f.Schedules, f.Run = r.Trace.Commands(), r.Schedules, &r
+	return f
+}
+
+// endedInRule returns the result of a rule in which the process has ended. A crash breaks the rule.
+func (f Finding) endedInRule(e exit) Finding {
+	if e.crashed() {
+		f.Verdict = verdict.Broken
+	} else {
+		f = f.with(verdict.Report{Verdict: verdict.NotJudged, Reason: e.reason})
+	}
+	f.Cause, f.Message, f.Transcript = e.cause, e.crash(), e.calls
 	return f
 }
 

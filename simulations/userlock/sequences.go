@@ -64,9 +64,9 @@ func (s *session) mark(sequence string) {
 	}
 }
 
-// endedBy returns the result of the sequences if the lock has crashed in one of them. The run has ended with the process,
-// so there is no timeline.
-func (f Finding) endedBy(e exit) Finding {
+// crashedInSequence returns the result of the sequences if the lock has crashed in one of them. The run has ended with the
+// process, so there is no timeline.
+func (f Finding) crashedInSequence(e exit) Finding {
 	calls := i18n.Sprintf("The calls of this run: %s", sequences.Calls(e.sequence))
 	return f.with(verdict.Report{
 		Verdict: verdict.Broken, Cause: e.cause, Schedule: e.sequence, Schedules: f.Schedules,
