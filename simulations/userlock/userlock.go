@@ -127,10 +127,6 @@ type Checklist struct {
 	Explorations []explorer.Bounds // every interleaving within these bounds
 	LastRaces    []string
 	LastRules    []string // rules of the contract that are checked at the end instead of at the beginning
-
-	// LeaksFrom is the Number of a RuleGroup. What the lock leaves behind in an earlier rule is reported at the end
-	// of that group. 0: it is reported at once.
-	LeaksFrom int
 }
 
 // RuleGroup has rules of the contract that are reported as one step.

@@ -68,8 +68,6 @@ type Exercise struct {
 	Steps   []Step            // into which a long exercise is divided
 	methods []method          // that the lock needs besides TryLock and Unlock
 
-	leaksFrom int // the step that stops the lock's goroutine; a leak does not count before it
-
 	Heading  string // of the part of the course that begins with this exercise
 	Mistake  string // of the starter, for the table of that part; "": the reader has to find it
 	Optional bool   // make next leaves it out, and make progress suggests the others first

@@ -109,7 +109,6 @@ func crashSentence(f userlock.Finding) string {
 // checklist returns what the exercise requires, in the order in which it is judged.
 func (e Exercise) checklist() *userlock.Checklist {
 	list := userlock.Checklist{SkippedRules: e.Spared, Races: append(slices.Clone(e.Earlier), e.Race), Explorations: e.Orders}
-	list.LeaksFrom = e.leaksFrom
 	if e.Steps != nil { // a half-finished step can break an earlier race, but only its own rules name the cause
 		list.Races, list.LastRaces = []string{e.Race}, slices.Clone(e.Earlier)
 	}
