@@ -25,8 +25,10 @@ func (j *Judge) checkHandoff() {
 	for _, h := range j.holders {
 		sends := h.Stopped || j.Driver.Hesitates(h)
 		sending = sending || sends
-		waiting = waiting || h.Waits && !h.Far
-		blocked = blocked || h.Waits && !sends && !h.Far
+		if h.Waits && !h.Far {
+			waiting = true
+			blocked = blocked || !sends
+		}
 	}
 	now := j.clock()
 	if j.free.counts {

@@ -115,7 +115,8 @@ func IsCrashConflict(run trace.Trace) bool {
 // the event number against, if that is not 0. Only the first violation of each promise counts.
 func (j *Judge) violate(what Invariant, conflict trace.ConflictKind, h *Holder, against int, text string) {
 	known := slices.ContainsFunc(j.violations, func(v Violation) bool { return v.Invariant == what })
-	if known || slices.Contains(j.excused, what) && slices.Contains(delays, conflict) {
+	excusedDelay := slices.Contains(j.excused, what) && slices.Contains(delays, conflict)
+	if known || excusedDelay {
 		return
 	}
 	if conflict != "" && slices.Contains(j.about, what) {

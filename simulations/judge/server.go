@@ -172,7 +172,9 @@ func counted(before, after string) bool {
 func (n *node) overwrittenBy(now map[string]string) bool {
 	for part := range n.ownerParts {
 		last := n.key.Parts[part]
-		if current, kept := now[part]; !kept || current != last && !counted(last, current) {
+		current, kept := now[part]
+		replaced := current != last && !counted(last, current)
+		if !kept || replaced {
 			return true
 		}
 	}

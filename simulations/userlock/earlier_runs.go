@@ -18,7 +18,10 @@ func (p *program) independently(run func() Finding) Finding {
 	for {
 		found := p.repeatIfDisturbed(run)
 		irreproducible := found.Bounds != nil && found.Verdict == verdict.NotJudged
-		suspect := p.processes.KeepsState() || irreproducible || p.needsConfirmation(found) && !p.confirm(found, run)
+		suspect := p.processes.KeepsState() || irreproducible
+		if !suspect && p.needsConfirmation(found) {
+			suspect = !p.confirm(found, run)
+		}
 		if !suspect || !p.processes.Isolate() {
 			p.leaveIfOnlySimulationFails(found)
 			return found
@@ -36,7 +39,8 @@ func (p *program) repeatIfDisturbed(run func() Finding) Finding {
 	for repetitions := 0; ; repetitions++ {
 		p.processes.ForgetOwnError()
 		f := run()
-		spoiled := f.Verdict == verdict.NotJudged || f.Verdict == verdict.Broken && f.Invariant == judge.Sound
+		unsound := f.Verdict == verdict.Broken && f.Invariant == judge.Sound
+		spoiled := f.Verdict == verdict.NotJudged || unsound
 		if !spoiled || !p.processes.HadOwnError() || f.Bounds != nil || f.OnServer || repetitions == 2 {
 			return f
 		}

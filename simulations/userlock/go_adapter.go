@@ -95,7 +95,8 @@ func (p *executable) explainPanic(dump string) exit {
 	calls := func(method string) bool {
 		return slices.ContainsFunc(g.Frames, func(f stacktrace.Frame) bool { return f.Function == "main.(*labHolder)."+method })
 	}
-	inUse := g.CreatedBy.File != "" || calls("answer") && !calls("create")
+	inCall := calls("answer") && !calls("create")
+	inUse := g.CreatedBy.File != "" || inCall
 	frames := slices.DeleteFunc(slices.Clone(g.Frames), func(f stacktrace.Frame) bool {
 		return f.Function == "panic" || strings.HasPrefix(f.Function, "runtime.") || strings.HasSuffix(f.File, "_lab_runner.go")
 	})

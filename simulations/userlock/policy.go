@@ -146,7 +146,10 @@ func (k check) byAnotherFault() bool {
 
 // renews reports whether a watchdog runs in the race. Only everyday races use Lock for long work.
 func (k check) renews() bool {
-	return slices.Contains(k.lock.Renews, "TryLock") || k.lock.Renews != nil && k.race.Further()
+	if k.race.Further() {
+		return k.lock.Renews != nil
+	}
+	return slices.Contains(k.lock.Renews, "TryLock")
 }
 
 // panicked reports whether the lock has ended a step with a panic, or has ended the process at a known line.

@@ -122,7 +122,8 @@ func (r *run) learnTerms(m method) {
 	if r.conventions.keyShows {
 		found.lease = min(found.lease, (r.server.TTL(a.name.key) + gap).Round(10*gap))
 	}
-	if found.lease == 0 || r.isFree(a.name) && time.Since(success.at) < judge.Promptly {
+	freeAtOnce := func() bool { return r.isFree(a.name) && time.Since(success.at) < judge.Promptly }
+	if found.lease == 0 || freeAtOnce() {
 		r.conventions.terms[m] = terms{}
 		return
 	}

@@ -36,7 +36,8 @@ type violation struct {
 // violate keeps a violation if its promise is checked, and if it is the worst of the run.
 func (r *run) violate(v violation) {
 	checked := r.bounds.Check == nil || v.promise == judge.Sound || slices.Contains(r.bounds.Check, v.promise)
-	if r.learning || !checked || r.worst != nil && r.worst.severity <= v.severity {
+	worstSoFar := r.worst == nil || v.severity < r.worst.severity
+	if r.learning || !checked || !worstSoFar {
 		return
 	}
 	r.locked(func() {

@@ -135,7 +135,9 @@ func (r *run) latency(ctx context.Context, p *process) time.Duration {
 	}
 	p.lastSent = time.Now().Add(latency)
 	for _, o := range r.all {
-		o.slowed = o.slowed || latency > 0 && o.inCall && o.process == p
+		if latency > 0 && o.inCall && o.process == p {
+			o.slowed = true
+		}
 	}
 	return latency
 }

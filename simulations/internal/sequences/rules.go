@@ -271,7 +271,8 @@ func (r *run) checkOrphans() {
 	r.pass(3 * r.longestLease)
 	for _, o := range []*object{r.objects[first], r.objects[other]} {
 		n := o.name
-		if r.conventions.keyShows && n.owner == nil || len(n.callers) == 0 || r.isFree(n) {
+		keyIsGone := r.conventions.keyShows && n.owner == nil
+		if keyIsGone || len(n.callers) == 0 || r.isFree(n) {
 			continue
 		}
 		if n.owner != nil {

@@ -73,6 +73,9 @@ type Result struct {
 // Schedule, because the lock may end the process. If it returns false, the search stops.
 func Explore(t *testing.T, subject locks.Subject, bounds Bounds, progress func(soFar Result) bool) Result {
 	t.Helper()
+	if progress == nil {
+		progress = func(Result) bool { return true }
+	}
 	s := &search{t: t, subject: subject, bounds: bounds, progress: progress, worst: outcome{severity: harmless}}
 	s.result.Verdict = verdict.Holds
 	if failed := s.learn(); failed != nil {
@@ -148,7 +151,7 @@ func (s *search) try(steps sequence) outcome {
 		soFar.Verdict = verdict.Broken
 	}
 	exhausted := s.bounds.MaxCommands > 0 && s.result.Commands >= s.bounds.MaxCommands
-	if s.over || exhausted || s.progress != nil && !s.progress(soFar) {
+	if s.over || exhausted || !s.progress(soFar) {
 		s.result.Verdict, s.over = verdict.Stopped, true
 		return outcome{severity: harmless}
 	}

@@ -196,7 +196,9 @@ func (r *run) offers(s *step) bool {
 	if offered.lease > 0 && o.unpaired > 0 && o.name.owner == o && offered.lease != o.lease {
 		return false
 	}
-	if r.bounds.OneObject && (s.object == second || s.object == other) || s.object == other && !r.conventions.names {
+	lacksObject := r.bounds.OneObject && (s.object == second || s.object == other)
+	lacksName := s.object == other && !r.conventions.names
+	if lacksObject || lacksName {
 		return false
 	}
 	_, works := r.conventions.terms[s.method]
@@ -212,6 +214,7 @@ func (r *run) withinBounds(next *step) bool {
 		}
 		all |= s.topics
 	}
+	faultInAcquisition := next.fault != noFault && next.method != unlock && next != cut
 	switch {
 	case len(steps) > r.bounds.Length || faults > r.bounds.Faults:
 		return false
@@ -219,7 +222,7 @@ func (r *run) withinBounds(next *step) bool {
 		return true
 	case r.subject.As == nil && all&(twoObjects|twoNames) != 0: // its objects share no more with each other than with the rival
 		return false
-	case next.fault == loseReply || next.fault != noFault && next.method != unlock && next != cut:
+	case next.fault == loseReply || faultInAcquisition:
 		return false // these faults matter to the calls after them
 	}
 	unusual := bits.OnesCount(uint(all)) + r.oddCalls
