@@ -55,7 +55,7 @@ func (s *search) learn() *verdict.Report {
 		(*run).learnRelease, (*run).learnNames, (*run).learnReuse, (*run).learnCounting,
 		func(r *run) { r.learnTerms(tryLock) },
 		func(r *run) { r.learnTerms(tryLockLong) },
-		func(r *run) { r.learnTerms(lock) },
+		func(r *run) { r.learnTerms(waitingLock) },
 	}
 	for _, lesson := range lessons { // if one panics, the search finds that again, with a sequence
 		r := s.newRun(nil)
@@ -76,7 +76,7 @@ func (s *search) learn() *verdict.Report {
 }
 
 func (r *run) learnRelease() {
-	o := r.objects[other] // the key of another name than the usual one may be unknown
+	o := r.objects[otherNameObject] // the key of another name than the usual one may be unknown
 	if !r.call(o, tryLock).ok {
 		return
 	}
@@ -84,34 +84,34 @@ func (r *run) learnRelease() {
 	r.call(o, unlock)
 	r.sleep(judge.Promptly)
 	r.conventions.keyShows = shown && !r.server.Exists(o.name.key)
-	r.conventions.releases = r.isFree(o.name)
+	r.conventions.releases = r.witnessAcquires(o.name)
 }
 
 func (r *run) learnNames() {
-	r.conventions.names = r.call(r.objects[first], tryLock).ok && r.isFree(r.objects[other].name)
+	r.conventions.names = r.call(r.objects[firstObject], tryLock).ok && r.witnessAcquires(r.objects[otherNameObject].name)
 }
 
 func (r *run) learnReuse() {
-	a := r.objects[first]
+	a := r.objects[firstObject]
 	r.call(a, tryLock)
 	r.call(a, unlock)
 	r.conventions.reusable = r.call(a, tryLock).ok
 }
 
 func (r *run) learnCounting() {
-	a := r.objects[first]
+	a := r.objects[firstObject]
 	r.call(a, tryLock)
 	start := time.Now()
 	if r.call(a, tryLock).ok && time.Since(start) < judge.Promptly { // it has not waited for the end of its own lease
 		r.call(a, unlock)
 		r.sleep(judge.Promptly)
-		r.conventions.counts = r.conventions.releases && !r.isFree(a.name)
+		r.conventions.counts = r.conventions.releases && !r.witnessAcquires(a.name)
 	}
 }
 
 func (r *run) learnTerms(m method) {
-	a := r.objects[first]
-	if _, waits := r.create(a).(locks.Waiter); m == lock && !waits {
+	a := r.objects[firstObject]
+	if _, waits := r.create(a).(locks.Waiter); m == waitingLock && !waits {
 		return
 	}
 	success := r.call(a, m)
@@ -122,12 +122,12 @@ func (r *run) learnTerms(m method) {
 	if r.conventions.keyShows {
 		found.lease = min(found.lease, (r.server.TTL(a.name.key) + gap).Round(10*gap))
 	}
-	freeAtOnce := func() bool { return r.isFree(a.name) && time.Since(success.at) < judge.Promptly }
+	freeAtOnce := func() bool { return r.witnessAcquires(a.name) && time.Since(success.at) < judge.Promptly }
 	if found.lease == 0 || freeAtOnce() {
 		r.conventions.terms[m] = terms{}
 		return
 	}
 	r.sleep(3 * found.lease)
-	found.renews = !r.isFree(a.name) && !r.over
+	found.renews = !r.witnessAcquires(a.name) && !r.over
 	r.conventions.terms[m] = found
 }

@@ -16,25 +16,25 @@ import (
 	"redislocklab/simulations/trace"
 )
 
-// name is the name of a lock, with what the run knows about its key. That is only a hint: whether the lock is free is
+// lockName is the name of a lock, with what the run knows about its key. That is only a hint: whether the lock is free is
 // always decided by a witness.
-type name struct {
+type lockName struct {
 	text, key string
 	index     int // 0 for the usual name, 1 for that of a3
 
-	owner   *object              // whose call has created the key; nil: there is no key
-	ends    time.Time            // zero: the key does not expire
-	callers map[*process]*object // that last tried to acquire the lock
+	owner   *lockObject              // whose call has created the key; nil: there is no key
+	ends    time.Time                // zero: the key does not expire
+	callers map[*process]*lockObject // that last tried to acquire the lock
 
-	fence    int64   // the highest fencing token
-	fencedBy *object // has got it
+	fence    int64       // the highest fencing token
+	fencedBy *lockObject // has got it
 }
 
-// object is a lock object, with what its caller knows.
-type object struct {
+// lockObject is a lock object, with what its caller knows.
+type lockObject struct {
 	label   string // "a2"
 	process *process
-	name    *name
+	name    *lockName
 	locker  locks.Locker // nil until its first call
 	calls   chan func()  // each object has its own goroutine, which a lock may take for the holder
 	inCall  bool
@@ -58,12 +58,12 @@ type object struct {
 	undisturbed bool // its Context has no reason to end: there was no fault, and no call since its only success
 	toldFalsely int  // the event at which it has ended all the same; 0: none
 
-	removedBy *object // whose call has deleted its key; nil: none has
-	removedAt int     // that event
+	removedBy *lockObject // whose call has deleted its key; nil: none has
+	removedAt int         // that event
 }
 
 // relies reports whether the caller may assume that it holds the lock.
-func (o *object) relies() bool {
+func (o *lockObject) relies() bool {
 	return time.Now().Before(o.until) && (o.context == nil || o.context.Err() == nil)
 }
 
@@ -87,7 +87,7 @@ const unround = 37 * time.Millisecond
 const patience = 10
 
 // create returns the lock of an object, which it creates for the first call.
-func (r *run) create(o *object) locks.Locker {
+func (r *run) create(o *lockObject) locks.Locker {
 	if o.calls != nil {
 		return o.locker
 	}
@@ -110,10 +110,10 @@ func (r *run) create(o *object) locks.Locker {
 }
 
 // call makes a call without a fault. It checks no rule.
-func (r *run) call(o *object, m method) result { return r.await(o, m, r.begin(o, m, r.lease*7/10)) }
+func (r *run) call(o *lockObject, m method) result { return r.await(o, m, r.begin(o, m, r.lease*7/10)) }
 
 // begin starts a call. Only Lock has the time limit.
-func (r *run) begin(o *object, m method, timeLimit time.Duration) <-chan result {
+func (r *run) begin(o *lockObject, m method, timeLimit time.Duration) <-chan result {
 	done := make(chan result, 1)
 	if r.over {
 		close(done)
@@ -133,12 +133,12 @@ func (r *run) begin(o *object, m method, timeLimit time.Duration) <-chan result 
 	return done
 }
 
-func (o *object) invoke(m method, timeLimit time.Duration) result {
+func (o *lockObject) invoke(m method, timeLimit time.Duration) result {
 	locker, ctx, got := o.locker, context.Background(), result{returned: true, ok: true}
 	switch m {
 	case unlock:
 		got.err = o.unlock(ctx)
-	case lock:
+	case waitingLock:
 		limited, cancel := context.WithTimeout(ctx, timeLimit+unround)
 		defer cancel()
 		got.err = locker.(locks.Waiter).Lock(limited, m.ttl())
@@ -159,7 +159,7 @@ func (o *object) invoke(m method, timeLimit time.Duration) result {
 }
 
 // unlock marks a call that the author of the lock may not expect, so that a panic in it can say so.
-func (o *object) unlock(ctx context.Context) error {
+func (o *lockObject) unlock(ctx context.Context) error {
 	o.unlocks++
 	switch {
 	case o.acquisitions == 0:
@@ -171,7 +171,7 @@ func (o *object) unlock(ctx context.Context) error {
 }
 
 // await returns the result of a call. If there is none, the run is over.
-func (r *run) await(o *object, m method, done <-chan result) (got result) {
+func (r *run) await(o *lockObject, m method, done <-chan result) (got result) {
 	select {
 	case got = <-done:
 	case <-time.After(patience * max(r.longestLease, m.ttl())):
@@ -196,7 +196,7 @@ func (r *run) await(o *object, m method, done <-chan result) (got result) {
 }
 
 // neverReturns ends the run. A lock may block like a mutex while its own process holds the name.
-func (r *run) neverReturns(o *object, m method) {
+func (r *run) neverReturns(o *lockObject, m method) {
 	r.over = true
 	for _, holder := range r.all {
 		if holder.process == o.process && holder.name == o.name && holder.unreleased > 0 && m != unlock {
@@ -206,7 +206,7 @@ func (r *run) neverReturns(o *object, m method) {
 	call := o.label + "." + m.String()
 	r.locked(func() { r.record(nil, trace.Event{Kind: trace.Busy, Actor: o.process.name, Call: call}) })
 	v := violation{severity: fails, promise: judge.Sound, conflict: trace.EndlessCall, object: o, text: i18n.Sprintf("%s does not return", call)}
-	if m == lock {
+	if m == waitingLock {
 		v.severity, v.promise, v.conflict = blocked, judge.BoundedWait, trace.StillWaiting
 	}
 	r.violate(v)

@@ -28,7 +28,7 @@ type violation struct {
 	promise  judge.Invariant
 	text     string
 	conflict trace.ConflictKind // "": the timeline has no mark
-	object   *object            // whose lock it concerns
+	object   *lockObject        // whose lock it concerns
 	event    int                // that breaks the rule and ends the timeline, counted from 1; 0: the last one
 	against  int                // the earlier event that it conflicts with; 0: none
 }
@@ -79,7 +79,7 @@ func (o outcome) report() verdict.Report {
 	r := o.run
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	report, shown := verdict.Report{Verdict: verdict.Holds}, violation{object: r.objects[first], event: len(r.log.entries)}
+	report, shown := verdict.Report{Verdict: verdict.Holds}, violation{object: r.objects[firstObject], event: len(r.log.entries)}
 	if o.ending != nil {
 		report = *o.ending
 	} else if r.worst != nil {

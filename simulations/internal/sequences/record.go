@@ -27,8 +27,8 @@ type log struct {
 
 type entry struct {
 	trace.Event
-	only   *name    // the event is in the timeline of this name only; nil: in all
-	states [2]state // of each name, after the event
+	only   *lockName // the event is in the timeline of this name only; nil: in all
+	states [2]state  // of each name, after the event
 }
 
 type state struct {
@@ -60,7 +60,7 @@ func (r *run) observeContexts() {
 	}
 }
 
-func (r *run) observeKey(n *name, by *process) {
+func (r *run) observeKey(n *lockName, by *process) {
 	if r.server.Exists(n.key) {
 		n.owner, n.ends = cmp.Or(n.owner, n.callers[by]), time.Time{}
 		if ttl := r.server.TTL(n.key); ttl > 0 {
@@ -70,7 +70,7 @@ func (r *run) observeKey(n *name, by *process) {
 	}
 	owner := n.owner
 	n.owner = nil
-	caller := slices.IndexFunc(r.all, func(o *object) bool { return o.inCall && o.process == by })
+	caller := slices.IndexFunc(r.all, func(o *lockObject) bool { return o.inCall && o.process == by })
 	switch {
 	case owner == nil:
 	case by == nil:
@@ -82,7 +82,7 @@ func (r *run) observeKey(n *name, by *process) {
 }
 
 // record adds an event, and returns its number, counted from 1.
-func (r *run) record(only *name, e trace.Event) int {
+func (r *run) record(only *lockName, e trace.Event) int {
 	e.At = time.Since(r.began)
 	added := entry{Event: e, only: only}
 	for _, n := range r.names {
@@ -103,7 +103,7 @@ func (r *run) record(only *name, e trace.Event) int {
 }
 
 // recordResult records a call that has failed. A success follows as Entered, or needs no event.
-func (r *run) recordResult(o *object, m method, got result) {
+func (r *run) recordResult(o *lockObject, m method, got result) {
 	e := trace.Event{Kind: trace.Failed, Actor: o.process.name, Call: o.label + "." + m.String()}
 	switch {
 	case got.ok:
@@ -148,9 +148,9 @@ func (r *run) recordCommands(p *process, kind trace.Kind, cmds []redis.Cmder, er
 }
 
 // backgroundOf returns the name for which a process sends commands outside of a call; nil: there is none.
-func (r *run) backgroundOf(p *process, commands []trace.Command) *name {
+func (r *run) backgroundOf(p *process, commands []trace.Command) *lockName {
 	for _, n := range r.names {
-		inCall := slices.ContainsFunc(r.all, func(o *object) bool { return o.inCall && o.process == p && o.name == n })
+		inCall := slices.ContainsFunc(r.all, func(o *lockObject) bool { return o.inCall && o.process == p && o.name == n })
 		named := slices.ContainsFunc(commands, func(c trace.Command) bool { return slices.Contains(c.Args, n.key) })
 		if named && !inCall {
 			return n
@@ -164,7 +164,7 @@ func (r *run) describe(p *process, cmd redis.Cmder) trace.Command {
 	c := trace.Command{Name: cmd.Name()}
 	for i, arg := range cmd.Args()[1:] {
 		value := sim.ArgText(arg)
-		isKey := slices.ContainsFunc(r.names, func(n *name) bool { return strings.Contains(value, n.text) })
+		isKey := slices.ContainsFunc(r.names, func(n *lockName) bool { return strings.Contains(value, n.text) })
 		if i > 0 && !isKey && token.IsArgument(value) && r.log.tokens[value] == "" {
 			r.log.tokens[value] = p.name + "'s"
 		}
@@ -209,7 +209,7 @@ func (l *log) timeline(v violation) (tr trace.Trace) {
 }
 
 // event returns an entry with the state of one name, and without what differs from run to run.
-func (l *log) event(entry entry, n *name) trace.Event {
+func (l *log) event(entry entry, n *lockName) trace.Event {
 	e, after := entry.Event, entry.states[n.index]
 	e.Owner, e.Ends, e.Command = after.Owner, after.Ends, l.labelled(e.Command)
 	e.Doing = make([]trace.Doing, len(after.working))

@@ -26,7 +26,7 @@ import (
 const forever = 100_000 * time.Hour
 
 // acquire takes a step that calls TryLock or Lock.
-func (r *run) acquire(o *object, s *step) {
+func (r *run) acquire(o *lockObject, s *step) {
 	free, offered := s.fault == noFault && r.shouldGrant(o), r.conventions.terms[s.method]
 	r.longestLease = max(r.longestLease, offered.lease)
 	var got result
@@ -46,7 +46,7 @@ func (r *run) acquire(o *object, s *step) {
 	}
 }
 
-func (r *run) callWith(o *object, m method, f fault) result {
+func (r *run) callWith(o *lockObject, m method, f fault) result {
 	r.create(o)
 	start := time.Now()
 	r.inject(o.process, f, r.lease/2)
@@ -60,16 +60,16 @@ func (r *run) callWith(o *object, m method, f fault) result {
 }
 
 // waitForRival calls Lock. The rival releases after almost a lease, unless the call has returned by then.
-func (r *run) waitForRival(o *object) result {
-	done := r.begin(o, lock, 2*r.lease)
+func (r *run) waitForRival(o *lockObject) result {
+	done := r.begin(o, waitingLock, 2*r.lease)
 	for end := time.Now().Add(r.lease * 9 / 10); len(done) == 0 && time.Now().Before(end); {
 		r.sleep(r.lease / 20)
 	}
-	if b := r.objects[rival]; len(done) == 0 && b.unpaired > 0 {
+	if b := r.objects[rivalObject]; len(done) == 0 && b.unpaired > 0 {
 		r.leave(b, noFault)
 		r.call(b, unlock)
 	}
-	return r.await(o, lock, done)
+	return r.await(o, waitingLock, done)
 }
 
 // excuseWatchdogs is for a process that cannot reach Redis. Only a lock with a Context can tell its caller of that.
@@ -82,7 +82,7 @@ func (r *run) excuseWatchdogs(p *process) {
 }
 
 // enter records a success, and what the caller relies on from now on.
-func (r *run) enter(o *object, offered terms, got result) {
+func (r *run) enter(o *lockObject, offered terms, got result) {
 	again := o.unpaired > 0
 	r.locked(func() {
 		if !o.relies() {
@@ -122,7 +122,7 @@ func (r *run) enter(o *object, offered terms, got result) {
 
 // endAfterReentry returns until when a caller relies on a success that follows another one. The lock need not extend its
 // lease then, and the Unlock for this success may restore the earlier lease.
-func (o *object) endAfterReentry(success time.Time) time.Time {
+func (o *lockObject) endAfterReentry(success time.Time) time.Time {
 	switch end := o.name.ends.Add(-gap); {
 	case o.name.owner != o || o.name.ends.IsZero():
 		return success.Add(3 * gap) // until the call of a witness has returned
@@ -134,7 +134,7 @@ func (o *object) endAfterReentry(success time.Time) time.Time {
 }
 
 // release takes a step that calls Unlock.
-func (r *run) release(o *object, f fault) {
+func (r *run) release(o *lockObject, f fault) {
 	last := o.unreleased == 1 && o.unpaired == 1
 	r.leave(o, f)
 	r.callWith(o, unlock, f)
@@ -144,7 +144,7 @@ func (r *run) release(o *object, f fault) {
 }
 
 // leave records that the caller is about to call Unlock.
-func (r *run) leave(o *object, f fault) {
+func (r *run) leave(o *lockObject, f fault) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	o.unpaired, o.depth, o.unsure = max(o.unpaired-1, 0), max(o.depth-1, 0), f != noFault
@@ -156,10 +156,10 @@ func (r *run) leave(o *object, f fault) {
 	}
 }
 
-// isFree reports whether a new object of another process acquires the lock. That object releases it again.
-func (r *run) isFree(n *name) bool {
+// witnessAcquires reports whether a new object of another process acquires the lock. That object releases it again.
+func (r *run) witnessAcquires(n *lockName) bool {
 	r.witnesses++
-	w := &object{label: fmt.Sprint(strings.ToLower(r.witness.name), r.witnesses), process: r.witness, name: n}
+	w := &lockObject{label: fmt.Sprint(strings.ToLower(r.witness.name), r.witnesses), process: r.witness, name: n}
 	r.locked(func() { r.all = append(r.all, w) })
 	got := r.call(w, tryLock)
 	if got.ok {
@@ -181,13 +181,13 @@ func (r *run) checkHolders() {
 			})
 		}
 		if !r.over && o.relies() && (o.name.owner == nil || !r.conventions.keyShows) {
-			r.isFree(o.name)
+			r.witnessAcquires(o.name)
 		}
 	}
 }
 
 // checkOverlap is for an object that has just acquired the lock.
-func (r *run) checkOverlap(o *object) {
+func (r *run) checkOverlap(o *lockObject) {
 	for _, holder := range r.all {
 		if holder == o || holder.name != o.name || !holder.relies() {
 			continue
@@ -213,7 +213,7 @@ func (r *run) checkOverlap(o *object) {
 }
 
 // checkFence is for an object that has acquired the lock, and did not hold it before.
-func (r *run) checkFence(o *object, fence int64) {
+func (r *run) checkFence(o *lockObject, fence int64) {
 	n := o.name
 	if n.fencedBy != nil && n.fencedBy != o && fence <= n.fence {
 		r.violate(violation{
@@ -226,15 +226,15 @@ func (r *run) checkFence(o *object, fence int64) {
 
 // shouldGrant reports whether nothing stands in the way of an acquisition. A process may refuse by itself until each of
 // its successes has been released.
-func (r *run) shouldGrant(o *object) bool {
-	held := slices.ContainsFunc(r.all, func(holder *object) bool { return holder.name == o.name && holder.unreleased > 0 })
+func (r *run) shouldGrant(o *lockObject) bool {
+	held := slices.ContainsFunc(r.all, func(holder *lockObject) bool { return holder.name == o.name && holder.unreleased > 0 })
 	return !held && o.name.owner == nil && (r.conventions.reusable || !o.used)
 }
 
 // checkRefusal tries again much later, because a lock may pause after errors, or wait for a queue to expire. It returns
 // the last result. After a fault, a lock may also demand Unlock with an error.
-func (r *run) checkRefusal(o *object, m method, got result) result {
-	if got.err != nil && slices.ContainsFunc(r.all, func(o *object) bool { return o.unsure }) {
+func (r *run) checkRefusal(o *lockObject, m method, got result) result {
+	if got.err != nil && slices.ContainsFunc(r.all, func(o *lockObject) bool { return o.unsure }) {
 		return got
 	}
 	if r.bounds.OwnClock && o.hadFault {
@@ -243,7 +243,7 @@ func (r *run) checkRefusal(o *object, m method, got result) result {
 	r.pass(patience * r.longestLease)
 	got = r.call(o, m)
 	refusal := len(r.log.entries)
-	if got.returned && !got.ok && r.isFree(o.name) {
+	if got.returned && !got.ok && r.witnessAcquires(o.name) {
 		r.violate(violation{
 			severity: fails, promise: judge.Sound, object: o, event: refusal,
 			text: i18n.Sprintf("%s cannot acquire the lock any more, although it is free", o.label),
@@ -253,12 +253,12 @@ func (r *run) checkRefusal(o *object, m method, got result) result {
 }
 
 // checkReleased is for a holder whose last Unlock has returned.
-func (r *run) checkReleased(o *object) {
+func (r *run) checkReleased(o *lockObject) {
 	if !r.conventions.keyShows || !r.conventions.releases || o.name.owner != o {
 		return
 	}
 	r.pass(judge.Promptly)
-	if o.name.owner == o && !r.isFree(o.name) && !r.over {
+	if o.name.owner == o && !r.witnessAcquires(o.name) && !r.over {
 		r.violate(violation{
 			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: o, against: o.entered,
 			text: i18n.Sprintf("%s has called Unlock, but has not released its lock", o.label),
@@ -269,17 +269,17 @@ func (r *run) checkReleased(o *object) {
 // checkOrphans is for the end of a sequence.
 func (r *run) checkOrphans() {
 	r.pass(3 * r.longestLease)
-	for _, o := range []*object{r.objects[first], r.objects[other]} {
+	for _, o := range []*lockObject{r.objects[firstObject], r.objects[otherNameObject]} {
 		n := o.name
 		keyIsGone := r.conventions.keyShows && n.owner == nil
-		if keyIsGone || len(n.callers) == 0 || r.isFree(n) {
+		if keyIsGone || len(n.callers) == 0 || r.witnessAcquires(n) {
 			continue
 		}
 		if n.owner != nil {
 			o = n.owner
 		}
 		r.pass(r.longestLease) // the first attempt may have cleaned up
-		if !r.isFree(n) && !r.over {
+		if !r.witnessAcquires(n) && !r.over {
 			r.violate(violation{
 				severity: blocked, promise: judge.NoOrphan, conflict: trace.NeverExpires, object: o, against: o.entered,
 				text: i18n.Sprintf("%s still keeps the lock, several leases after its last call", o.label),

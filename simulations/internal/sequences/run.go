@@ -38,10 +38,10 @@ type run struct {
 	// the run can read without it after settle.
 	mu           sync.Mutex
 	round        int
-	names        []*name
-	objects      map[string]*object // of the alphabet
-	all          []*object          // these and the witnesses
-	longestLease time.Duration      // that an object has asked for
+	names        []*lockName
+	objects      map[string]*lockObject // of the alphabet
+	all          []*lockObject          // these and the witnesses
+	longestLease time.Duration          // that an object has asked for
 	commands     int
 	log          log
 	worst        *violation
@@ -51,7 +51,7 @@ func (s *search) newRun(steps sequence) *run {
 	r := &run{search: s, steps: steps, processes: []*process{{name: "A"}, {name: "B"}, {name: "C"}}}
 	r.lease = cmp.Or(s.conventions.terms[tryLock].lease, s.subject.LeaseOf(world.TTL))
 	r.witness, r.log.tokens = r.processes[1], map[string]string{}
-	if steps.has(func(s *step) bool { return s.object == rival }) {
+	if steps.has(func(s *step) bool { return s.object == rivalObject }) {
 		r.witness = r.processes[2]
 	}
 	r.beginRound()
@@ -62,19 +62,19 @@ func (s *search) newRun(steps sequence) *run {
 func (r *run) beginRound() {
 	r.endObjects()
 	r.round++
-	r.names, r.objects, r.all, r.longestLease = nil, map[string]*object{}, nil, r.lease
+	r.names, r.objects, r.all, r.longestLease = nil, map[string]*lockObject{}, nil, r.lease
 	for i, text := range []string{"order", "invoice"} {
 		if r.round > 1 {
 			text += fmt.Sprint(r.round)
 		}
-		r.names = append(r.names, &name{text: text, key: r.subject.KeyOf(text), index: i, callers: map[*process]*object{}})
+		r.names = append(r.names, &lockName{text: text, key: r.subject.KeyOf(text), index: i, callers: map[*process]*lockObject{}})
 	}
 	a, b := r.processes[0], r.processes[1]
-	r.all = []*object{
-		{label: first, process: a, name: r.names[0]},
-		{label: second, process: a, name: r.names[0]},
-		{label: other, process: a, name: r.names[1]},
-		{label: rival, process: b, name: r.names[0]},
+	r.all = []*lockObject{
+		{label: firstObject, process: a, name: r.names[0]},
+		{label: secondObject, process: a, name: r.names[0]},
+		{label: otherNameObject, process: a, name: r.names[1]},
+		{label: rivalObject, process: b, name: r.names[0]},
 	}
 	for _, o := range r.all {
 		r.objects[o.label] = o
@@ -143,9 +143,9 @@ func (r *run) take(s *step) {
 	}
 	switch {
 	case r.over:
-	case s == wait:
+	case s == twoLeasesPass:
 		r.pass(2 * r.currentLease())
-	case s == almost:
+	case s == almostALeasePasses:
 		r.pass(r.lease * 9 / 10)
 	case s == cut:
 		r.cutOff(r.processes[0])
@@ -162,7 +162,7 @@ func (r *run) take(s *step) {
 
 // finish ends every sequence: the holders work, each success gets one Unlock, and then the lock must become free.
 func (r *run) finish() {
-	if slices.ContainsFunc(r.all, (*object).relies) {
+	if slices.ContainsFunc(r.all, (*lockObject).relies) {
 		r.pass(2 * r.currentLease())
 	}
 	for _, o := range r.all {

@@ -21,10 +21,10 @@ type step struct {
 // These are the lock objects. Process A has three: a1 and a2 with one name, and a3 with another. b1 is the rival in
 // process B.
 const (
-	first  = "a1"
-	second = "a2"
-	other  = "a3"
-	rival  = "b1"
+	firstObject     = "a1"
+	secondObject    = "a2"
+	otherNameObject = "a3"
+	rivalObject     = "b1"
 )
 
 // method is a call with its arguments.
@@ -34,7 +34,7 @@ const (
 	noCall      method = iota
 	tryLock            // with the usual TTL
 	tryLockLong        // with the long TTL
-	lock               // with a time limit of less than a lease; its context ends when it returns
+	waitingLock        // with a time limit of less than a lease; its context ends when it returns
 	unlock
 )
 
@@ -67,11 +67,11 @@ const (
 // These steps need more than their fields say.
 var (
 	// lockLate waits for the rival, which releases the lock after almost a lease.
-	lockLate = &step{"a1.lock-late", first, lock, noFault, waiting}
+	lockLate = &step{"a1.lock-late", firstObject, waitingLock, noFault, waiting}
 
-	wait   = &step{"wait", "", noCall, noFault, plain}         // two leases pass
-	almost = &step{"almost", "", noCall, noFault, lateInLease} // almost a lease passes
-	cut    = &step{"cut", "", noCall, loseRequests, faulty}    // A cannot reach Redis for more than a lease
+	twoLeasesPass      = &step{"wait", "", noCall, noFault, plain}
+	almostALeasePasses = &step{"almost", "", noCall, noFault, lateInLease}
+	cut                = &step{"cut", "", noCall, loseRequests, faulty} // A cannot reach Redis for more than a lease
 
 	// newRound ends a sequence, and begins another one in the same processes, with new objects and names.
 	newRound = &step{name: "new"}
@@ -79,26 +79,26 @@ var (
 
 // alphabet has the steps of the search, the simplest first.
 var alphabet = []*step{
-	{"a1.try", first, tryLock, noFault, plain},
-	{"a1.unlock", first, unlock, noFault, plain},
-	wait,
-	almost,
-	{"b1.try", rival, tryLock, noFault, twoProcesses},
-	{"b1.unlock", rival, unlock, noFault, twoProcesses},
-	{"a1.lock", first, lock, noFault, waiting},
+	{"a1.try", firstObject, tryLock, noFault, plain},
+	{"a1.unlock", firstObject, unlock, noFault, plain},
+	twoLeasesPass,
+	almostALeasePasses,
+	{"b1.try", rivalObject, tryLock, noFault, twoProcesses},
+	{"b1.unlock", rivalObject, unlock, noFault, twoProcesses},
+	{"a1.lock", firstObject, waitingLock, noFault, waiting},
 	lockLate,
-	{"a1.try-long", first, tryLockLong, noFault, twoTTLs},
-	{"a2.try", second, tryLock, noFault, twoObjects},
-	{"a2.lock", second, lock, noFault, twoObjects},
-	{"a2.unlock", second, unlock, noFault, twoObjects},
-	{"a3.try", other, tryLock, noFault, twoNames},
-	{"a3.unlock", other, unlock, noFault, twoNames},
+	{"a1.try-long", firstObject, tryLockLong, noFault, twoTTLs},
+	{"a2.try", secondObject, tryLock, noFault, twoObjects},
+	{"a2.lock", secondObject, waitingLock, noFault, twoObjects},
+	{"a2.unlock", secondObject, unlock, noFault, twoObjects},
+	{"a3.try", otherNameObject, tryLock, noFault, twoNames},
+	{"a3.unlock", otherNameObject, unlock, noFault, twoNames},
 	cut,
-	{"a1.try-lost", first, tryLock, loseRequests, faulty},
-	{"a1.try-noreply", first, tryLock, loseReply, faulty},
-	{"a1.lock-lost", first, lock, loseRequests, faulty | waiting},
-	{"a1.unlock-lost", first, unlock, loseRequests, faulty},
-	{"a1.unlock-noreply", first, unlock, loseReply, faulty},
+	{"a1.try-lost", firstObject, tryLock, loseRequests, faulty},
+	{"a1.try-noreply", firstObject, tryLock, loseReply, faulty},
+	{"a1.lock-lost", firstObject, waitingLock, loseRequests, faulty | waiting},
+	{"a1.unlock-lost", firstObject, unlock, loseRequests, faulty},
+	{"a1.unlock-noreply", firstObject, unlock, loseReply, faulty},
 }
 
 // sequence is a list of steps. Each run adds the same end to it: see run.finish.
@@ -133,7 +133,7 @@ func parse(schedule string) (steps sequence, err error) {
 }
 
 func (s sequence) requireMethods(subject locks.Subject) error {
-	if _, waits := subject.Sample().(locks.Waiter); !waits && s.has(func(s *step) bool { return s.method == lock }) {
+	if _, waits := subject.Sample().(locks.Waiter); !waits && s.has(func(s *step) bool { return s.method == waitingLock }) {
 		return i18n.Errorf("the lock has no Lock(ctx, ttl)")
 	}
 	return nil
@@ -155,9 +155,9 @@ func Calls(schedule string) string {
 func (s *step) describe() string {
 	call := s.object + "." + s.method.String()
 	switch {
-	case s == wait:
+	case s == twoLeasesPass:
 		return i18n.Text("two leases pass")
-	case s == almost:
+	case s == almostALeasePasses:
 		return i18n.Text("almost a lease passes")
 	case s == cut:
 		return i18n.Text("A is cut off for more than a lease")
@@ -196,8 +196,8 @@ func (r *run) offers(s *step) bool {
 	if offered.lease > 0 && o.unpaired > 0 && o.name.owner == o && offered.lease != o.lease {
 		return false
 	}
-	lacksObject := r.bounds.OneObject && (s.object == second || s.object == other)
-	lacksName := s.object == other && !r.conventions.names
+	lacksObject := r.bounds.OneObject && (s.object == secondObject || s.object == otherNameObject)
+	lacksName := s.object == otherNameObject && !r.conventions.names
 	if lacksObject || lacksName {
 		return false
 	}
@@ -246,29 +246,29 @@ func (r *run) isOdd(s *step) bool {
 
 // addsSomething is false if a sequence that is no longer does the same, apart from the names of the objects.
 func (r *run) addsSomething(s *step) bool {
-	a, b, o := r.objects[first], r.objects[rival], r.objects[s.object]
+	a, b, o := r.objects[firstObject], r.objects[rivalObject], r.objects[s.object]
 	last := len(r.steps)+1 == r.bounds.Length
 	afterPause := len(r.steps) > 0 && r.steps[len(r.steps)-1].method == noCall
 	switch {
-	case s == wait: // every run ends with that
+	case s == twoLeasesPass: // every run ends with that
 		return len(r.steps) > 0 && !afterPause && !last
-	case s == almost:
+	case s == almostALeasePasses:
 		return a.name.owner != nil && !afterPause && !last
 	case s == cut:
 		return a.used && !afterPause && r.conventions.watches()
 	case s == lockLate:
 		return b.relies()
-	case s.object == rival && s.method == unlock: // A does not notice that, unless it calls again
+	case s.object == rivalObject && s.method == unlock: // A does not notice that, unless it calls again
 		return b.unpaired > 0 && !last
-	case s.object == rival: // the rules ask a witness if the lock may be free
+	case s.object == rivalObject: // the rules ask a witness if the lock may be free
 		return b.unpaired == 0 && a.name.owner == nil && !last
-	case s.object == second && s.method == lock:
+	case s.object == secondObject && s.method == waitingLock:
 		return a.relies()
-	case s.object == other && s.method == unlock:
+	case s.object == otherNameObject && s.method == unlock:
 		return o.unpaired > 0
-	case s.object == other:
+	case s.object == otherNameObject:
 		return a.used && o.unpaired == 0
-	case s.object == second:
+	case s.object == secondObject:
 		return a.used
 	case s.method == unlock && s.fault != noFault:
 		return a.unpaired > 0
