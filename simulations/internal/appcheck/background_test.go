@@ -184,7 +184,8 @@ func TestWaitingForAGoroutineBreaksNoAssertion(t *testing.T) {
 			result := explore(t, program, within(expiries, 0))
 			fails := c.fails && expiries > 0
 			require.Equal(t, fails, result.Failure != "", "%s\n%s", name, timeline(result))
-			require.True(t, fails || result.CutOff && result.FollowedFor == 0, name)
+			assertedAtOnce := result.CutOff && result.FollowedFor == 0
+			require.True(t, fails || assertedAtOnce, name)
 		}
 	}
 }

@@ -33,6 +33,7 @@ type Bounds struct {
 	TimeLimit   time.Duration // simulated time of one run, without its expiries
 	MaxSteps    int           // of all runs together
 
+	WholePause          bool // a pause of the whole of MaxPause is tried, even if nothing ends in it
 	TrustsSubscriptions bool // no process is overtaken just before it subscribes
 	EnoughSteps         int  // replaces MaxSteps once every required run was tried; 0: it does not
 

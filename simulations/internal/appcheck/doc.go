@@ -24,8 +24,9 @@
 // # What keeps the number of runs small
 //
 // Time has infinitely many instants, so a pause ends only where something changes: at the end of a TTL or a deadline,
-// or when another process wakes up (pause.go, hold.go). A process that polls wakes up again and again, so its later
-// polls offer no choices (polling.go). Some choices matter only in few programs, and are offered once a run has shown
+// when another process wakes up, or at its longest length (pause.go, long_pause.go). A process that polls wakes up
+// again and again, so only its first polls and its last one offer choices (polling.go, poll_filter.go).
+// Some choices matter only in few programs, and are offered once a run has shown
 // that they do (facts.go).
 //
 // # What can go wrong

@@ -85,7 +85,7 @@ func (r *replicas) keepBefore(step func()) {
 // failOver replaces the server by a replica that lacks the last writes.
 func (r *replicas) failOver(lost int) {
 	x := r.x
-	x.history.faults = append(x.history.faults, faults.Failover)
+	x.history.addFailover()
 	description := i18n.Text(lostOneWrite)
 	if lost > 1 {
 		description = i18n.Sprintf(lostWrites, lost)

@@ -134,3 +134,28 @@ func TestPollsDuringALongPauseReachNoLimitOfTheRun(t *testing.T) {
 	require.Empty(t, result.Failure)
 	require.True(t, result.SkipsWakeUps)
 }
+
+func TestPauseCanHaveItsWholeLength(t *testing.T) {
+	const longest = 2 * time.Second
+	sleeps := func(ctx context.Context, _ *redis.Client) {
+		time.Sleep(time.Second)
+		Step(ctx, "wake up")
+	}
+	for name, c := range map[string]struct {
+		lease time.Duration
+		other function
+	}{
+		"nothing ends in it":    {0, takesSteps(0)},
+		"a TTL ends in it":      {time.Second, takesSteps(0)},
+		"a TTL ends after it":   {time.Hour, takesSteps(0)},
+		"a process wakes in it": {0, sleeps},
+	} {
+		bounds := pausesUpTo(longest)
+		bounds.WholePause = true
+		failure := func(isBad func(waited time.Duration) bool) string {
+			return explore(t, pausedHolder(c.lease, c.other, isBad), bounds).Failure
+		}
+		require.NotEmpty(t, failure(func(waited time.Duration) bool { return waited == longest }), name)
+		require.Empty(t, failure(func(waited time.Duration) bool { return waited > longest }), name)
+	}
+}

@@ -62,6 +62,46 @@ func TestSeedEndsWithTheExploration(t *testing.T) {
 	require.Equal(t, settings, os.Getenv("GODEBUG"))
 }
 
+// Whatever the explored code does, short of giving two runs for one schedule, another goroutine gets new numbers.
+func TestDrawsOfANeighbourFixNoSeed(t *testing.T) {
+	for name, h := range map[string]handler{"passes": withStage3(sell), "fails": sell} {
+		seen, draws := map[int64]bool{}, 0
+		result := explore(t, func(run *Run) {
+			seen[rand.Int63()] = true // as a parallel test would, at any time
+			draws++
+			lastTicket(2, h)(run)
+		}, within(0, 0))
+		require.False(t, result.Seeded, name)
+		require.Len(t, seen, draws, name)
+	}
+}
+
+// Only the fixed seed gives this delay, so the replay has to use it, too.
+func TestScheduleWithJitterReplays(t *testing.T) {
+	program := pausedHolder(0, func(ctx context.Context, _ *redis.Client) {
+		time.Sleep(time.Duration(1+rand.Intn(500)) * time.Millisecond)
+		Step(ctx, "wake up")
+	}, func(waited time.Duration) bool { return waited == 82*time.Millisecond })
+	require.Equal(t, "ABwA", explore(t, program, within(1, 0)).Schedule)
+}
+
+func TestFailureThatTheFixedSeedLacksIsReported(t *testing.T) {
+	for range 50 { // until the first run happens to fail
+		result, err := Explore(t, func(run *Run) {
+			processes(takesSteps(1))(run)
+			if rand.Intn(2) == 0 { // with the fixed seed, it is 1
+				run.Fail("tails")
+			}
+		}, within(0, 0))
+		require.NoError(t, err)
+		if result.Failure != "" {
+			require.Equal(t, "A+", result.Schedule)
+			return
+		}
+	}
+	t.Fatal("no exploration has reported the failure")
+}
+
 func TestJitterWithoutASeed(t *testing.T) {
 	requireRefusal(t, randomDelay, withJitter(randv2.IntN), within(0, 0))
 }
@@ -118,10 +158,8 @@ func TestRareRunIsNotReliedOn(t *testing.T) {
 			processes(sleeper, sleeper)(run)
 		}
 	}
-	const firstRun = 2 // it is executed again with the seed
-	requireRefusal(t, notRepeatable, program(firstRun), within(0, 0))
-	for later := range 4 {
-		require.Empty(t, explore(t, program(firstRun+2+later), within(0, 0)).Failure)
+	for rareRun := range 8 {
+		require.Empty(t, explore(t, program(rareRun), within(0, 0)).Failure)
 	}
 }
 

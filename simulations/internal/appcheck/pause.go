@@ -13,7 +13,7 @@ import (
 // A pause holds back every process that has a step. Those that sleep wake up in time. There are two kinds:
 //
 //   - An expiry lasts until a TTL or a deadline ends.
-//   - A delay lasts until another process wakes up.
+//   - A delay lasts until another process wakes up, or for the whole of Bounds.MaxPause.
 //
 // While only paused processes have a step, waiting for a wake-up prolongs their pause, and is no new one. Otherwise, the
 // shortest sleep of the next holder of a lock would let the previous holder finish first.
@@ -43,6 +43,7 @@ type pauser struct {
 	waits int     // how often a pause has waited for a wake-up
 
 	isExpiry     bool          // the last pause has begun as an expiry, and not as a delay
+	isWhole      bool          // the last pause has lasted for the whole of Bounds.MaxPause
 	prolongUntil time.Duration // the latest end of that expiry without MaxPause, unless a TTL or a deadline ends later
 	hold         hold
 }
@@ -115,6 +116,7 @@ func (ps *pauser) waitChoices() []search.Choice {
 		if x.polling.allowsWakeUp(ps.mayOutlastPolls()) {
 			return []search.Choice{choice(schedule.Wait, 0)}
 		}
+		x.polling.noteSkipped()
 	case x.history.delays < x.bounds.Delays:
 		return ps.offer(schedule.Wait, ps.preemptionsOfDelay())
 	}
@@ -158,10 +160,10 @@ func (ps *pauser) pauseUntil(end time.Duration) { ps.pauseAllUntil(ps.beginExpir
 // beginExpiry counts a pause until a TTL or a deadline ends, and returns when the pause ends.
 func (ps *pauser) beginExpiry(end time.Duration) time.Duration {
 	x := ps.x
-	x.history.preemptions += ps.preemptionsOfExpiry()
-	x.history.expiries++
+	x.history.addPreemptions(ps.preemptionsOfExpiry())
+	x.history.addExpiry()
 	x.polling.beginExpiry()
-	ps.isExpiry = true
+	ps.isExpiry, ps.isWhole = true, false
 	ps.prolongUntil = end + max(shortPause, min(end-x.runtime.Now(), longestWait))
 	limit := ps.limit(x.bounds.MaxPause)
 	if limit < end { // in a replay
@@ -187,12 +189,7 @@ func (ps *pauser) pauseAllUntil(end time.Duration) {
 func (ps *pauser) pauseUntilWakeUp() {
 	x := ps.x
 	ps.waits++
-	if !ps.inPause() {
-		x.history.preemptions += ps.preemptionsOfDelay()
-		x.history.delays++
-		x.polling.restartCount()
-		ps.isExpiry = false
-	}
+	ps.beginDelayUnlessPaused()
 	x.polling.awaitWakeUp(ps.isExpiry)
 	ps.pauseProcesses()
 	began, unfinished, end := x.runtime.Now(), len(x.unfinished()), ps.wakeUpLimit()
@@ -205,6 +202,16 @@ func (ps *pauser) pauseUntilWakeUp() {
 	}
 	x.time.cancelOutdated(began)
 	x.polling.noteWakeUp(len(x.unfinished()) < unfinished)
+}
+
+func (ps *pauser) beginDelayUnlessPaused() {
+	if ps.inPause() {
+		return
+	}
+	ps.x.history.addPreemptions(ps.preemptionsOfDelay())
+	ps.x.history.addDelay()
+	ps.x.polling.restartCount()
+	ps.isExpiry, ps.isWhole = false, false
 }
 
 // wakeUpLimit returns until when a pause can wait for a wake-up.

@@ -11,7 +11,8 @@ import (
 )
 
 // A process can wake up any number of times. A pause can end at each of its first wake-ups. After these, it does not
-// end while the process only polls: it repeats its steps, and they have the same outcome as before.
+// end while the process only polls: it repeats its steps, and they have the same outcome as before. That also holds
+// for a Step or a Call, whose effect is unknown. Commands that change nothing are skipped earlier, by pollFilter.
 const (
 	singleWakeUps = 10
 	maxWakeUps    = 200
@@ -23,7 +24,7 @@ type pollTracker struct {
 	wakeUps    int  // since the pause has begun
 	progressed bool // since the last of them, a process has ended, or has taken a step that is no poll
 	amidPolls  bool // a delay was prolonged after a poll, and the polling has not ended in it
-	skipped    bool // the run lacks a choice because of singleWakeUps or maxWakeUps
+	skipped    bool // the run lacks a choice because of singleWakeUps, maxWakeUps or pollFilter
 }
 
 func (pl *pollTracker) restartCount() { pl.wakeUps = 0 }
@@ -66,23 +67,19 @@ func (pl *pollTracker) noteEndOfPolls() {
 	}
 }
 
-// allowsWakeUp reports whether a pause can last for another wake-up, and notes if it cannot.
+// allowsWakeUp reports whether a pause can last for another wake-up.
 func (pl *pollTracker) allowsWakeUp(mayOutlastPolls bool) bool {
-	if pl.wakeUps < singleWakeUps {
-		return true
-	}
-	allowed := mayOutlastPolls && pl.wakeUps < maxWakeUps && pl.x.anyProcess((*process).sleeps)
-	pl.skipped = pl.skipped || !allowed
-	return allowed
+	outlasts := mayOutlastPolls && pl.wakeUps < maxWakeUps && pl.x.anyProcess((*process).sleeps)
+	return pl.wakeUps < singleWakeUps || outlasts
 }
 
 // allowsWakeUpInHold is allowsWakeUp for a hold, which outlasts no polls.
 func (pl *pollTracker) allowsWakeUpInHold() bool {
 	onlyPolls := pl.wakeUps >= singleWakeUps && !pl.progressed
-	allowed := !onlyPolls && pl.wakeUps < maxWakeUps
-	pl.skipped = pl.skipped || !allowed
-	return allowed
+	return !onlyPolls && pl.wakeUps < maxWakeUps
 }
+
+func (pl *pollTracker) noteSkipped() { pl.skipped = true }
 
 // onlyStep returns the only next step if a pause outlasts the polling of other processes; otherwise "".
 func (pl *pollTracker) onlyStep() string {
@@ -93,7 +90,6 @@ func (pl *pollTracker) onlyStep() string {
 	next := slices.IndexFunc(x.processes, (*process).isOnTime)
 	switch {
 	case x.pauses.inPause() && x.anyProcess((*process).sleeps):
-		pl.skipped = true
 		return schedule.Wait
 	case next >= 0 && x.processes[next].pollsInVain() && x.anyProcess((*process).isPaused):
 		return x.processes[next].Name

@@ -1,16 +1,19 @@
 package appcheck
 
 import (
+	"errors"
 	"math/rand"
 	randv2 "math/rand/v2"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"syscall"
 
 	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/trace"
 )
 
 // precautions make runs repeat. They cost time, so an exploration takes each only after a run that needs it.
@@ -26,21 +29,68 @@ func (e *exploration) execute(p plan) (*execution, error) {
 		if err != nil {
 			return nil, err
 		}
-		e.precautions = precautions{seeded: e.seeded || x.usedGenerator, ranked: e.ranked || x.signature.ambiguous}
+		e.ranked = e.ranked || x.signature.ambiguous
 		if e.precautions == x.precautions || x.failedOuterTest {
 			e.steps += len(x.history.steps)
-			if x.precautions.seeded && x.usedGenerator {
-				e.result.Seeded = true
-			}
 			return x, nil
 		}
 	}
 }
 
-// Jitter from math/rand must be the same in every run, but the whole test binary shares one generator. So a run gets
-// a fixed seed, and has the generator to itself, only after a run of its exploration may have drawn a number. Other
-// explorations stay parallel, and between the runs, the seed is random. A draw can only be noticed with a known seed,
-// so every exploration replaces the seed that the test binary had.
+// Jitter from math/rand must be the same in every run, but the whole test binary shares one generator, and nothing
+// shows which goroutine has drawn a number. So the seed is fixed only after the same schedule has given two different
+// runs, while numbers were drawn. Each run then has the generator to itself, and between the runs, the seed is random.
+
+// errNeedsSeed ends a search, which then begins again with the fixed seed.
+var errNeedsSeed = errors.New("the runs need a fixed seed")
+
+// jitterProbes is how often a schedule is repeated to find a second run. Even a coin shows both sides in as many tosses.
+const jitterProbes = 20
+
+// checkDraws is called when a schedule has given two different runs. It returns errNeedsSeed if numbers are drawn in it.
+func (e *exploration) checkDraws(steps []string) error {
+	if e.seeded {
+		return nil
+	}
+	x, err := e.executeOnce(plan{steps: steps, watchDraws: true})
+	if err == nil && x.usedGenerator {
+		return errNeedsSeed
+	}
+	return err
+}
+
+// checkSeed returns errNeedsSeed if numbers are drawn in a run, and its schedule also gives another run.
+func (e *exploration) checkSeed(x *execution) error {
+	if x.failedOuterTest { // each repetition would report that again
+		return nil
+	}
+	if !x.plan.watchDraws {
+		if err := e.checkDraws(x.plan.steps); !errors.Is(err, errNeedsSeed) {
+			return err
+		}
+	} else if !x.usedGenerator {
+		return nil
+	}
+	for range jitterProbes {
+		again, err := e.executeOnce(plan{steps: x.plan.steps, followUntil: x.plan.followUntil})
+		if err != nil {
+			return err
+		}
+		if !isSameRun(x, again) {
+			return errNeedsSeed
+		}
+	}
+	return nil
+}
+
+// isSameRun compares the values of two runs, too. The labels have replaced the tokens.
+func isSameRun(a, b *execution) bool {
+	sameValues := func(a, b trace.Event) bool {
+		return a.Command.Reply == b.Command.Reply && slices.Equal(a.Command.Args, b.Command.Args)
+	}
+	return a.signature.fingerprint == b.signature.fingerprint && a.failed() == b.failed() &&
+		slices.EqualFunc(a.recorder.trace, b.recorder.trace, sameValues)
+}
 
 // generator is the global generator of math/rand.
 var generator struct {
@@ -53,9 +103,8 @@ var generator struct {
 
 const fixedSeed = 1
 
-// withGenerator calls run, with the fixed seed or with any. It reports whether math/rand was used meanwhile, perhaps
-// by a parallel test.
-func withGenerator(fixed bool, run func()) (used bool) {
+// withGenerator calls run, with the fixed seed or with any.
+func withGenerator(fixed bool, run func()) {
 	if fixed {
 		generator.users.Lock()
 		defer generator.users.Unlock()
@@ -65,6 +114,12 @@ func withGenerator(fixed bool, run func()) (used bool) {
 		generator.users.RLock()
 		defer generator.users.RUnlock()
 	}
+	run()
+}
+
+// drawsNumbers calls run, and reports whether math/rand was used meanwhile, perhaps by another test. A draw can only
+// be noticed with a known seed, so this replaces the seed that the test binary had by a random one.
+func drawsNumbers(run func()) bool {
 	before := countDraws()
 	run()
 	return countDraws() != before

@@ -2,9 +2,7 @@ package appcheck
 
 import (
 	"slices"
-	"strings"
 
-	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
 )
 
@@ -39,6 +37,12 @@ func (e *exploration) search() error {
 			return err
 		}
 		e.count(x)
+		if x.failure != "" && e.simplest == nil {
+			if err := e.checkSeed(x); err != nil {
+				e.simplest = x
+				return err
+			}
+		}
 		if x.failure != "" && (x.diverged || x.history.schedule() == "" || x.failedOuterTest) { // the search cannot go on
 			e.simplest = x
 			return nil
@@ -105,10 +109,6 @@ func (e *exploration) needsFewerPauses() bool {
 	b := e.bounds
 	exceeds := b.EnoughSteps > 0 && e.steps >= b.EnoughSteps && !b.satisfiedBy(e.result.Preemptions)
 	return exceeds && e.simplest == nil && e.hadOptionalPause && !e.result.FewerPauses && b.MaxPause == NoMaxPause
-}
-
-func (h *history) hasOptionalPause() bool {
-	return h.delays > 0 || strings.ContainsAny(h.schedule(), schedule.Deadline+schedule.Hold)
 }
 
 // simplifyingWork returns for how many steps a simpler failure is searched after the first one. Without a limit on

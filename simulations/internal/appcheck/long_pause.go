@@ -9,6 +9,8 @@ import (
 	"redislocklab/simulations/internal/sim"
 )
 
+// This file has the two long pauses, apart from an expiry: a hold, and a pause of the whole length.
+//
 // An expiry also pauses the processes that wake up meanwhile, and without MaxPause, a delay is shorter than a second.
 // So neither lets B act after two seconds while A is paused until its lease ends. A hold does: it pauses only the
 // processes that have a step now. It counts as an expiry and as a preemption.
@@ -48,7 +50,7 @@ func (ps *pauser) holdChoices(expiries []time.Duration) (choices []search.Choice
 // holdUntil holds back the pending steps until a TTL or a deadline has ended.
 func (ps *pauser) holdUntil(end time.Duration) {
 	x := ps.x
-	x.history.preemptions++
+	x.history.addPreemptions(1)
 	ps.hold.until, ps.hold.after = ps.beginExpiry(end), len(x.history.steps)
 	ps.pauseProcesses()
 	for _, p := range x.processes {
@@ -61,6 +63,7 @@ func (ps *pauser) sleepWhileHeld() {
 	x := ps.x
 	for ps.hold.isOn() && !x.failed() && !x.lateCalls.due() && !x.hasStep() {
 		if !x.polling.allowsWakeUpInHold() {
+			x.polling.noteSkipped()
 			ps.endHold()
 			return
 		}
@@ -84,4 +87,33 @@ func (ps *pauser) endHold() {
 	clear(ps.hold.held[:])
 	x.polling.restartCount()
 	ps.pauseAllUntil(ps.hold.until)
+}
+
+// wholePauseChoices returns the step that begins or prolongs a pause until it has the whole length of Bounds.MaxPause.
+// Nothing need end in it, but the code may read the clock. It is possible at every step, so it counts as a preemption.
+func (ps *pauser) wholePauseChoices() []search.Choice {
+	x := ps.x
+	if !x.bounds.WholePause || x.bounds.MaxPause > longestWait || ps.hold.isOn() {
+		return nil
+	}
+	end, prolongs := ps.limit(x.bounds.MaxPause), ps.inPause()
+	_, expiries := x.time.expiryTimes()
+	endsTTL := len(expiries) > 0 && expiries[0] <= end
+	mayEndTTL := x.replays() || (prolongs && ps.isExpiry)
+	switch {
+	case end <= x.runtime.Now():
+	case endsTTL && !mayEndTTL: // such a pause begins as an expiry
+	case prolongs && !ps.isWhole:
+		return ps.offer(schedule.WholePause, 1)
+	case !prolongs && x.history.delays < x.bounds.Delays:
+		return ps.offer(schedule.WholePause, ps.preemptionsOfDelay()+1)
+	}
+	return nil
+}
+
+func (ps *pauser) pauseForWholeLength() {
+	ps.beginDelayUnlessPaused()
+	ps.x.history.addPreemptions(1)
+	ps.isWhole = true
+	ps.pauseAllUntil(ps.limit(ps.x.bounds.MaxPause))
 }

@@ -1,0 +1,100 @@
+package appcheck
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/testlevel"
+)
+
+const pollDelay = 10 * time.Millisecond
+
+// sellsAfterPolls tries to lock so many times, and works for a time. unlocked decides whether it sells without the lock.
+func sellsAfterPolls(polls int, work time.Duration, unlocked func(poll int, err error) bool) Program {
+	return lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
+		for poll := range polls {
+			taken, err := client.SetNX(ctx, "lock", 1, ttl).Result()
+			if !taken && !unlocked(poll, err) {
+				time.Sleep(pollDelay)
+				continue
+			}
+			if left := db.read(ctx); left > 0 {
+				time.Sleep(work)
+				db.write(ctx, left-1)
+			}
+			client.Del(ctx, "lock")
+			return
+		}
+	})
+}
+
+func TestMorePollsAddNoRuns(t *testing.T) {
+	testlevel.Normal(t)
+	never := func(int, error) bool { return false }
+	runs := func(polls time.Duration, inPause bool) int {
+		bounds, work := within(0, faults.KindLostRequest), polls*pollDelay+pollDelay/2
+		if inPause {
+			bounds, work = pausesUpTo(work), 0
+		}
+		result := explore(t, sellsAfterPolls(100, work, never), bounds)
+		require.Empty(t, result.Failure)
+		require.True(t, result.SkipsWakeUps)
+		return result.Runs
+	}
+	require.Equal(t, runs(5, true), runs(30, true), "while the holder is paused")
+	require.Equal(t, runs(5, false), runs(30, false), "while the holder works")
+}
+
+func TestFirstPollsAndLastPollKeepTheirChoices(t *testing.T) {
+	const polls = 8
+	failsAt := func(n int) func(int, error) bool {
+		return func(poll int, err error) bool { return poll == n && err != nil }
+	}
+	givesUp := func(poll int, _ error) bool { return poll == polls-1 }
+	for name, c := range map[string]struct {
+		program Program
+		bounds  Bounds
+	}{
+		"a fault at the first poll":                     {sellsAfterPolls(polls, time.Second, failsAt(0)), within(0, faults.KindLostRequest)},
+		"a fault at the second poll":                    {sellsAfterPolls(polls, time.Second, failsAt(1)), within(0, faults.KindLostRequest)},
+		"a fault at the last poll":                      {sellsAfterPolls(polls, time.Second, failsAt(polls-1)), within(0, faults.KindLostRequest)},
+		"the polls end in a pause":                      {sellsAfterPolls(polls, 0, givesUp), pausesUpTo(time.Second)},
+		"they end after the longest pause and the work": {sellsAfterPolls(polls, 5*pollDelay/2, givesUp), pausesUpTo(5 * pollDelay)},
+	} {
+		require.NotEmpty(t, explore(t, c.program, c.bounds).Failure, name)
+	}
+}
+
+// The replies repeat, but the commands write, or their effect is unknown. The processes first meet in a late round.
+func TestRepeatedWorkIsNoPoll(t *testing.T) {
+	for name, step := range map[string]function{
+		"command": func(ctx context.Context, c *redis.Client) {
+			c.Set(ctx, "at", time.Now().String()+processOf(ctx).Name, 0)
+		},
+		"Step": func(ctx context.Context, _ *redis.Client) { Step(ctx, "work") },
+	} {
+		result := explore(t, func(run *Run) {
+			inside := 0
+			every := func(period time.Duration) function {
+				return func(ctx context.Context, client *redis.Client) {
+					for range 7 {
+						time.Sleep(period)
+						step(ctx, client)
+						if inside++; inside > 1 {
+							run.Fail("two at once")
+						}
+						step(ctx, client)
+						inside--
+					}
+				}
+			}
+			processes(every(4*time.Second), every(5*time.Second))(run)
+		}, within(0, 0))
+		require.NotEmpty(t, result.Failure, name)
+	}
+}

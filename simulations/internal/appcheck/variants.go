@@ -1,0 +1,126 @@
+package appcheck
+
+import (
+	"context"
+	"errors"
+	"net"
+	"runtime"
+	"slices"
+	"strings"
+	"sync/atomic"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/stacktrace"
+	"redislocklab/simulations/trace"
+)
+
+// A step can go in other ways without any fault. Package schedule lists these variants.
+
+// variants returns the variants of a step with this name.
+func (p *process) variants(step *sim.Step, name string) (choices []search.Choice) {
+	x := p.x
+	// The client looks at the context just before it sends. The plain step is the case that it had done so in time.
+	if contextError(step) != nil {
+		choices = append(choices, choice(name+schedule.Unsent, 0))
+	}
+	if x.knowledge.has(fact{kind: subscribesAfter, process: p.Index, point: pointOf(step)}) {
+		choices = append(choices, choice(name+schedule.BeforeSubscribe, 0))
+	}
+	mayExpire := x.history.expiries < x.bounds.Expiries && preemptionsOf(x.history.expiries, x.history.delays) == 0
+	if !p.Began() && mayExpire && x.knowledge.has(fact{kind: beginsWithDeadline, process: p.Index}) {
+		choices = append(choices, choice(name+schedule.OnlyBegin, expiryCost))
+	}
+	return choices
+}
+
+// contextError returns why the context of a command or a Call has ended; nil: it has not, or this is another step.
+func contextError(step *sim.Step) error {
+	checksContext := step.IsCommand || step.IsCall
+	if step.Context == nil || !checksContext {
+		return nil
+	}
+	return step.Context.Err()
+}
+
+// explainLateStep adds to the pause of a process why a step is sent after its deadline.
+func (p *process) explainLateStep(step *sim.Step, fault faults.ID) {
+	if p.pause != nil && !step.Cancelled && fault != faults.Crash && errors.Is(contextError(step), context.DeadlineExceeded) {
+		p.x.recorder.trace[p.pause.event].Call = trace.ContextCheck
+	}
+}
+
+// pointOf tells steps apart without their values, which can differ in each run.
+func pointOf(step *sim.Step) string {
+	if strings.HasPrefix(step.Point, "eval") {
+		return step.FirstArg
+	}
+	return step.Point
+}
+
+const subscribePoint = "subscribe"
+
+// stopsInVain reports whether the nth step of a process shows that its BeforeSubscribe has made no difference: it has
+// not subscribed, or nothing has happened before it does.
+func (p *process) stopsInVain(nth int) bool {
+	last := p.lastStep.Load()
+	if last == nil || !last.beforeSubscribe || p.Paused() {
+		return false
+	}
+	if !last.subscribed.Load() {
+		return true
+	}
+	return p.x.history.last == p && p.SchedulableSteps()[nth].Point == subscribePoint
+}
+
+// lastStep is what a process has done last.
+type lastStep struct {
+	point           string
+	beforeSubscribe bool // its next call of Subscribe is a step
+	subscribed      atomic.Bool
+}
+
+// subscribeHook finds calls of Client.Subscribe, which pass no other hook. Each opens a connection, and no other
+// goroutine can wait for its PubSub yet.
+type subscribeHook struct{ p *process }
+
+func (h subscribeHook) DialHook(next redis.DialHook) redis.DialHook {
+	return func(ctx context.Context, network, addr string) (net.Conn, error) {
+		if x := h.p.x; x.phase.Load() == running && inSubscribe() {
+			x.processes[x.callerOf(ctx, h.p.Process).Index].beforeSubscribe()
+		}
+		return next(ctx, network, addr)
+	}
+}
+
+func (subscribeHook) ProcessHook(next redis.ProcessHook) redis.ProcessHook { return next }
+
+func (subscribeHook) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.ProcessPipelineHook {
+	return next
+}
+
+func inSubscribe() bool {
+	var callers [24]uintptr
+	return slices.ContainsFunc(stacktrace.Callers(callers[:runtime.Callers(3, callers[:])]), func(f stacktrace.Frame) bool {
+		return strings.Contains(f.Function, "go-redis/v9.(*Client).") && strings.HasSuffix(f.Function, "Subscribe")
+	})
+}
+
+func (p *process) beforeSubscribe() {
+	last := p.lastStep.Load()
+	trusted := p.x.bounds.TrustsSubscriptions && !p.x.replays()
+	if last == nil || trusted { // before the first step, it can begin later instead
+		return
+	}
+	p.x.knowledge.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})
+	if last.beforeSubscribe {
+		last.subscribed.Store(true)
+		token := p.NewRunToken()
+		defer token.Release()
+		token.YieldStep(subscribePoint, "")
+	}
+}
