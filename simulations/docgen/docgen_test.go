@@ -23,7 +23,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/measurements.md":    "library-verdicts library-verdicts",
 		"simulations/docs/races.md":           "timeline promises races faults",
 		"simulations/docs/slides.md":          "shop-run code picture picture picture code picture shop-run sql shop-run",
-		"simulations/docs/test-your-code.md":  "code code",
+		"simulations/docs/test-your-code.md":  "code code code",
 		"simulations/docs/why-a-lock.md":      "shop-run sql shop-run",
 		"simulations/docs/your-own-code.md":   "sql code sql code code code",
 		"simulations/shop/README.md":          "code shop-exercises code shop-run sql code shop-run",

@@ -20,7 +20,7 @@ const (
 	passesInPart  = "%s runs pass, among them all with %d processes, %s"
 	morePreempted = "not every run with more preemptions was tried, because the work limit was reached after %s steps; locktest.MaxSteps raises it"
 	fewerPauses   = "pauses until a deadline ends or another process wakes were tried only in part, because they take too much work; locktest.MaxSteps tries all of them, up to its limit"
-	manyWakeUps   = "a process woke up very often during a pause, as in polling; the pause was not tried up to each of these wake-ups"
+	manyWakeUps   = "a process polled or woke up very often; pauses and faults were not tried at each of these times"
 	faultsLeft    = "faults that were not tried (see locktest.Faults): %s"
 	cutOff        = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
 	noneCutOff    = "no goroutine was cut off"
@@ -28,8 +28,9 @@ const (
 	fittingLimit  = "locktest.Preemptions(%d) fits into it and passes; to try more, raise locktest.MaxSteps"
 	fewerFaults   = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
 	fewerExpiries = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
+	twoProcesses  = "most bugs need only two processes, which take far less work than %d"
 	smallerTest   = "raise locktest.MaxSteps, or use fewer processes or steps"
-	progressLine  = "%s: %s runs so far, %d%% of the work limit; preemptions: %d"
+	progressLine  = "... %s is still running: %s runs, %d%% of the work limit"
 )
 
 // describePass says which runs were tried. The result covers its bounds.
@@ -82,7 +83,11 @@ func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
 	case bounds.Expiries > 1:
 		advice = i18n.Sprintf(fewerExpiries, bounds.Expiries-1)
 	}
-	return i18n.Sprintf(stopped, drawing.Thousands(result.Runs), drawing.Thousands(bounds.MaxSteps)) + "\n" + wrap(advice)
+	text := wrap(i18n.Sprintf(stopped, drawing.Thousands(result.Runs), drawing.Thousands(bounds.MaxSteps))) + "\n"
+	if result.Processes > 2 {
+		text += wrap(i18n.Sprintf(twoProcesses, result.Processes)) + "\n"
+	}
+	return text + wrap(advice)
 }
 
 const progressInterval = 5 * time.Second
@@ -101,7 +106,7 @@ func (p *progress) show(soFar appcheck.Result) {
 	if time.Since(p.shown) >= progressInterval {
 		p.shown = time.Now()
 		share := min(100, 100*soFar.Steps/soFar.WorkLimit)
-		fmt.Fprintln(p.output, i18n.Sprintf(progressLine, p.test, drawing.Thousands(soFar.Runs), share, soFar.Preemptions+1))
+		fmt.Fprintln(p.output, i18n.Sprintf(progressLine, p.test, drawing.Thousands(soFar.Runs), share))
 	}
 }
 

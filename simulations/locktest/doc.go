@@ -26,6 +26,7 @@
 //	d, d2  They are paused until the next deadline of a context, or the one after that.
 //	p, p2  Like t, but processes that wake up meanwhile go on. The deadlines are numbered after the TTLs.
 //	w      They are paused, or stay paused, until another process wakes up.
+//	e      They are paused, or stay paused, for the whole length of [MaxPause].
 //	f, f2  In a failover, Redis loses the last write, or the last two.
 //	x      A late request or a late Call takes effect.
 //
@@ -54,8 +55,12 @@
 // Any process can be paused at any step. Without [MaxPause], a pause can outlast a TTL or a deadline. The step p is
 // tried only then, for pauses of at least a second, and counts as an expiry and a preemption.
 //
-// A pause can also end whenever another process wakes up, for up to 200 wake-ups. After the tenth, Explore skips those
-// in which that process only polls, that is, repeats a step and gets the same reply. A pass says if any were skipped.
+// With MaxPause, a pause can also have that whole length, which counts as a preemption.
+//
+// A pause can also end whenever another process wakes up, for up to 200 wake-ups. A process polls if it repeats a command,
+// gets the same reply, and changes nothing. Pauses, faults and other orders are tried at its first two attempts and its
+// last one, and again after anything has changed. A Step or a Call may change anything, so it counts as a poll only after
+// the tenth wake-up in a pause. A pass says if polls were skipped.
 //
 // Keys that your test creates, but your code never uses, do not slow the search. After KEYS, SCAN, DBSIZE, RANDOMKEY or
 // SORT, all keys count as used.
@@ -75,8 +80,8 @@
 //     stored as a value.
 //   - A process that gets the same reply more than ten times at one instant sleeps for 100 ms, so that time passes.
 //   - If several cases of a select are ready, Go chooses one. Explore then repeats the search, but can miss a case.
-//   - math/rand gets a fixed seed, so one sequence of delays is tried. The seed affects the whole test binary, so runs
-//     that use it execute one at a time, also with t.Parallel.
+//   - If a schedule gives two different runs while math/rand is used, it gets a fixed seed, so one sequence of delays is
+//     tried. The seed affects the whole test binary, so such runs execute one at a time, also with t.Parallel.
 //   - A client in a package variable cannot be used with the fault Crash, or in a later run.
 //   - A panic in a goroutine that your code starts ends the test binary.
 //

@@ -30,9 +30,9 @@ import (
 // preemptions was tried and the option Preemptions does not ask for more. A long exploration reports its progress on
 // standard error.
 //
-// Explore gives the global generator of math/rand a random seed, to notice whether the code draws from it, and a fixed
-// one during each run if it does. For each such call of rand.Seed, it briefly changes the variable GODEBUG. So a seed
-// that the test binary has set is lost; use rand.New for a sequence of your own.
+// Explore fixes the seed of math/rand only after a schedule has given two different runs, and says so. To find out whether
+// numbers are drawn then, or in a run that fails or is replayed, it sets a random seed. For each call of rand.Seed, it
+// briefly changes the variable GODEBUG. So a seed that the test binary has set can be lost; use rand.New for your own.
 func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
@@ -101,7 +101,7 @@ const (
 	cannotExplore    = "cannot explore this test: %s"
 	replayPasses     = "only the run %s was tried, and it passes:"
 	randomSelect     = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
-	fixedSeed        = "math/rand had the same seed in every run, so one sequence of its numbers was tried. The whole test binary shares that seed during a run, and other explorations wait."
+	fixedSeed        = "One schedule gave different runs, so math/rand got a fixed seed, and one sequence of its numbers was tried. The whole test binary shares that seed during a run, and other explorations wait."
 	mapOrder         = "The steps at %s come in another order in each run, as in a loop over a map, so some orders may be missing. Loop over slices.Sorted(maps.Keys(m))."
 	equalSteps       = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
 	noExpiry         = "no expiry was tried, because no TTL could end during a pause"
@@ -122,6 +122,9 @@ func describeFailure(result appcheck.Result, call call) string {
 		text += drawing.Fill(logColumns, i18n.Sprintf(mapOrder, result.MapOrder))
 	} else if strings.HasSuffix(result.Schedule, schedule.RetrySuffix) {
 		text += drawing.Fill(logColumns, i18n.Text(failsSometimes))
+	}
+	if result.Seeded {
+		text += drawing.Fill(logColumns, i18n.Text(fixedSeed))
 	}
 	return text + i18n.Text(repeatRun) + "\n" + call.replayCommand(result.Schedule)
 }

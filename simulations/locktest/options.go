@@ -28,15 +28,18 @@ func defaultSettings() settings {
 func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.Delays = n, n }} }
 
 // MaxPause sets how long a process can be paused at one step. MaxPause(time.Second) means that processes are slow, but
-// that no lease of ten seconds ends. Without MaxPause, a pause is shorter than a second, or outlasts a TTL or a deadline.
-func MaxPause(d time.Duration) Option { return Option{func(s *settings) { s.MaxPause = d }} }
+// that no lease of ten seconds ends. A pause of the whole length d is tried, too, for code that reads the clock.
+// Without MaxPause, a pause is shorter than a second, or outlasts a TTL or a deadline.
+func MaxPause(d time.Duration) Option {
+	return Option{func(s *settings) { s.MaxPause, s.WholePause = d, true }}
+}
 
 // Fault is a kind of fault.
 type Fault uint
 
 const (
 	// Crash stops a process for ever: before a step, or after its command or Call has had its effect. Its deferred
-	// calls take no steps.
+	// calls take no steps. An assertion must allow for its unfinished work; OnCrash tells who has crashed.
 	Crash = Fault(faults.KindCrash)
 	// LostRequest makes a command fail that Redis has not executed.
 	LostRequest = Fault(faults.KindLostRequest)
@@ -60,6 +63,9 @@ const (
 	Resend = Fault(faults.KindResend)
 	// FailedCall makes a Call fail: without its effect, after its effect, or with an effect at any later step.
 	FailedCall = Fault(faults.KindFailedCall)
+
+	// NetworkError is the usual ways in which a command or a Call goes wrong while its process survives.
+	NetworkError = LostRequest | LostReply | Resend | FailedCall
 )
 
 // Faults sets how many faults a run can have, and of which kinds. The default is 0. Without kinds, Crash, LostRequest,

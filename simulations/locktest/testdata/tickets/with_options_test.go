@@ -30,8 +30,9 @@ func (db guardedDatabase) Sell(ctx context.Context, buyer string) error {
 // These are the sets of options that test-your-code.md recommends.
 func TestRecommended(t *testing.T) {
 	slow := locktest.MaxPause(time.Second)
-	faults := locktest.Faults(1, locktest.Crash, locktest.LostRequest, locktest.LostReply, locktest.Resend, locktest.FailedCall)
-	for name, options := range map[string][]locktest.Option{"use": {slow}, "lease": nil, "faults": {slow, faults}} {
+	faults := locktest.Faults(1, locktest.NetworkError)
+	crash := locktest.Faults(1, locktest.Crash)
+	for name, options := range map[string][]locktest.Option{"use": {slow}, "lease": nil, "faults": {slow, faults}, "crash": {slow, crash}} {
 		t.Run(name+"-plain", func(t *testing.T) { locktest.Explore(t, atMostOne, options...) })
 		t.Run(name+"-guarded", func(t *testing.T) {
 			locktest.Explore(t, func(run *locktest.Run) {
@@ -44,4 +45,47 @@ func TestRecommended(t *testing.T) {
 			}, options...)
 		})
 	}
+}
+
+func TestCrash(t *testing.T) {
+	locktest.Explore(t, func(run *locktest.Run) {
+		db, crashed := newFakeDatabase(1), false
+		for _, buyer := range []string{"a", "b"} {
+			run.Process(func(ctx context.Context, client *redis.Client) {
+				locktest.OnCrash(ctx, func() { crashed = true })
+				shop.Buy(ctx, client, db, buyer)
+			})
+		}
+		run.Wait()
+		require.LessOrEqual(run, db.Sold(), 1)
+		if !crashed { // a buyer may die while holding the lock
+			require.Equal(run, 1, db.Sold())
+		}
+	}, locktest.MaxPause(time.Second), locktest.Faults(1, locktest.Crash))
+}
+
+// The work outlasts the lease. Only a buyer who comes after the lease has ended shows that.
+func TestSlowWork(t *testing.T) {
+	for name, delay := range map[string]time.Duration{"together": 0, "late": 11 * time.Second} {
+		t.Run(name, func(t *testing.T) {
+			locktest.Explore(t, func(run *locktest.Run) {
+				db := slowDatabase{newFakeDatabase(1)}
+				for _, start := range []time.Duration{0, delay} {
+					run.Process(func(ctx context.Context, client *redis.Client) {
+						time.Sleep(start)
+						shop.Buy(ctx, client, db, "a")
+					})
+				}
+				run.Wait()
+				require.LessOrEqual(run, db.Sold(), 1)
+			}, locktest.MaxPause(time.Second))
+		})
+	}
+}
+
+type slowDatabase struct{ *fakeDatabase }
+
+func (db slowDatabase) Sell(ctx context.Context, buyer string) error {
+	time.Sleep(time.Minute)
+	return db.fakeDatabase.Sell(ctx, buyer)
 }
