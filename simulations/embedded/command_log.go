@@ -46,8 +46,8 @@ func (s *Server) recordCommands() {
 			log.recordWhenExecuted(m, peer, command, args)
 			s.notify(command, args)
 		}
-		return s.handleScript(peer, command, args) || s.correct(peer, command, args) || handleTime(peer, command, args) ||
-			s.handleBlocking(peer, command, args)
+		return s.handleScript(peer, command, args) || s.correctErrors(peer, command, args) || s.correct(peer, command, args) ||
+			handleTime(peer, command, args) || s.handleBlocking(peer, command, args)
 	})
 }
 

@@ -43,6 +43,7 @@ type scripts struct {
 	tokens        tokens            // that the running script sees
 
 	withNumbers sync.Map // SHA-1 -> text, of the loaded scripts that correctNumbers changes
+	queuedBy    sync.Map // the clients that have a script in their transaction
 }
 
 // handleScript executes EVAL and EVALSHA with the cache. It returns false if miniredis has to execute the
@@ -74,7 +75,7 @@ func (s *Server) handleScript(peer *server.Peer, command string, args []string) 
 		}
 	}
 	reply := s.runScript(peer, text, args[1:])
-	peer.WriteRaw(reply)
+	peer.WriteRaw(withErrorsOfRedis(reply))
 	if !isError(reply) {
 		if scripts.texts == nil {
 			scripts.texts = map[string]string{}
