@@ -1,6 +1,7 @@
 package drawing
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,10 +19,7 @@ func command(c trace.Command) string { return strings.Join(commandWords(c), " ")
 
 func commandWords(c trace.Command) []string {
 	if isScript(c) {
-		if strings.HasSuffix(c.Script, ".lua") {
-			return []string{c.Script}
-		}
-		return []string{i18n.Text("a script")}
+		return []string{scriptName(c)}
 	}
 	words := []string{strings.ToUpper(c.Name)}
 	addTime := func(i int, unit time.Duration) {
@@ -74,7 +72,23 @@ func WithKey(e trace.Event) string {
 	return plain(strings.Join(words, " "))
 }
 
-func isScript(c trace.Command) bool { return c.Name == "eval" || c.Name == "evalsha" }
+func isScript(c trace.Command) bool { return strings.HasPrefix(c.Name, "eval") }
+
+// scriptName is "unlock.lua", or for a script without a file name "Unlock script" or "script 2".
+func scriptName(c trace.Command) string {
+	hasFile := strings.HasSuffix(c.Script, ".lua")
+	switch {
+	case hasFile && c.Number > 0:
+		return fmt.Sprintf("%s (%d)", c.Script, c.Number)
+	case hasFile:
+		return c.Script
+	case c.Sender != "":
+		return i18n.Sprintf("%s script", c.Sender)
+	case c.Number > 0:
+		return i18n.Sprintf("script %d", c.Number)
+	}
+	return i18n.Text("a script")
+}
 
 // joinCommands describes the commands of a transaction: "SET NX, EXPIRE 10s".
 func joinCommands(all []trace.Command, describe func(trace.Command) string) string {
@@ -88,6 +102,8 @@ func joinCommands(all []trace.Command, describe func(trace.Command) string) stri
 // reply describes the reply to a command in a few words.
 func reply(c trace.Command) string {
 	switch {
+	case c.Reply.Message != "":
+		return c.Reply.Message
 	case c.Name == "publish" && c.Reply.Text == "0":
 		return i18n.Text("0 receivers")
 	case c.Transaction != nil && !c.Reply.Error:

@@ -8,7 +8,8 @@
 // A command appears at the time when it reaches Redis, without its key and value. These events need an explanation:
 //
 //	SET NX PX 10s            a command; the option GET is shown only if it finds the process's own token
-//	unlock.lua, a script     a script, with its file name if that is known
+//	unlock.lua               a script that has its file name in its first line
+//	Unlock script, script 2  any other script, named after the function that sends it, or else numbered
 //	@1                       the server that received the command, if there are several
 //	Unlock: not held         a method of the lock, and the error that it returned
 //	write with 2             a write to the protected resource, with the fencing token 2
@@ -237,14 +238,13 @@ func drawRows(steps []Step, columns int) string {
 	return out.String()
 }
 
-// actionWithArguments is Action with the keys and values of a command. The token in the SET of a lock says nothing new.
+// actionWithArguments is Action with the keys and values of a command. The token in the SET of a lock says nothing new,
+// and neither do the arguments of the lab's own scripts.
 func actionWithArguments(raw trace.Event) string {
 	e, known := meaning.Explain(raw)
 	switch {
-	case known && e.Command.Name == "set":
+	case known && (e.Command.Name == "set" || isScript(e.Command)):
 		return WithKey(raw)
-	case isScript(e.Command) && !strings.HasSuffix(e.Command.Script, ".lua") && e.Call != "":
-		return e.Call + ": " + commandWithArguments(e.Command) // only its sender tells what it does
 	case e.Command.Name != "":
 		return commandWithArguments(e.Command)
 	}

@@ -34,5 +34,5 @@ func SourceLines(tr trace.Trace) string {
 
 // commandName is a command without its arguments: "SET", "unlock.lua".
 func commandName(c trace.Command) string {
-	return commandWords(trace.Command{Name: c.Name, Script: c.Script})[0]
+	return commandWords(c)[0]
 }

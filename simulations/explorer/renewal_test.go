@@ -150,7 +150,7 @@ func TestRenewalsEndWithTheReadTimeout(t *testing.T) {
 		ignoresErrors bool
 		want          verdict.Verdict
 		timeline      string
-	}{{false, verdict.Holds, ""}, {true, verdict.Broken, "8.333s a script -> no reply"}} {
+	}{{false, verdict.Holds, ""}, {true, verdict.Broken, "8.333s renew script -> no reply"}} {
 		subject := toy.Only(locks.Subject{Name: "watchdog", New: func(client redis.UniversalClient, name string) locks.Locker {
 			return &watchdog{Locker: toy.Locker{Client: client, Key: "lock:{" + name + "}"}, ignoresErrors: test.ignoresErrors}
 		}}, toy.Offers{Tells: true})
@@ -195,5 +195,5 @@ func TestTimelineShowsAPause(t *testing.T) {
 	}}.Subject()
 	report := Explore(t, subject, Bounds{Check: []judge.Invariant{judge.BoundedWait}})
 	require.Equal(t, verdict.Broken, report.Verdict)
-	require.Regexp(t, `(?m)^ +16s +: resumes .*\n +16s +a script -> 1`, report.String())
+	require.Regexp(t, `(?m)^ +16s +: resumes .*\n +16s +script 1 -> 1`, report.String())
 }

@@ -140,6 +140,11 @@ type Command struct {
 	Reply  Reply    `json:"reply,omitzero"`
 
 	Transaction []Command `json:"transaction,omitempty"` // what EXEC executes
+
+	// These tell the scripts of a trace apart.
+	Sender string `json:"sender,omitempty"` // the function that sends a script without a file name: "Unlock"; "" if none is its own
+	Number int    `json:"number,omitempty"` // among the scripts with the same name, or without any; 0 if the name is enough
+	Code   string `json:"-"`                // the text or the SHA-1 of the script, until the run is reported
 }
 
 // Reply is the reply of Redis.
@@ -147,6 +152,8 @@ type Reply struct {
 	Nil   bool   `json:"nil,omitempty"`
 	Error bool   `json:"error,omitempty"`
 	Text  string `json:"text,omitempty"` // the value, or the first word of an error; a token is replaced by its owner
+
+	Message string `json:"message,omitempty"` // the whole text of an error in a script
 }
 
 // Commands counts the commands that were carried out or lost, without subscriptions.

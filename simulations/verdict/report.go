@@ -21,6 +21,7 @@
 package verdict
 
 import (
+	"slices"
 	"testing"
 
 	"redislocklab/simulations/bubble"
@@ -28,6 +29,7 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/printable"
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
@@ -92,13 +94,15 @@ func Of(w *world.World) Report {
 	return r
 }
 
-// withSources replaces the callers of each event by the line of the lock.
+// withSources returns a copy of a run that has the lines of the lock and the names of its scripts, instead of callers.
 func withSources(run trace.Trace) trace.Trace {
+	run = slices.Clone(run)
 	for i, e := range run {
 		if e.Callers != nil {
-			run[i].Source, run[i].Callers = bubble.LockLine(e.Callers[:]), nil
+			run[i].Source = bubble.LockLine(e.Callers[:])
 		}
 	}
+	sim.NameScripts(run)
 	return run
 }
 

@@ -103,24 +103,24 @@ func TestSubscriptionsAreDrawn(t *testing.T) {
 	}{
 		"channel": {subscriber(toKey, nil), `
 0s SUBSCRIBE A
-1s a script -> 1 -
+1s script 2 -> 1 -
 1s PUBLISH -> 1 receiver -
 1s subscription closed -`},
 		"pattern": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub { return l.Client.PSubscribe(ctx, "lock:*") }, nil), `
 0s PSUBSCRIBE A
-1s a script -> 1 -
+1s script 2 -> 1 -
 1s PUBLISH -> 1 receiver -
 1s subscription closed -`},
 		"several channels with long names": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub {
 			return l.Client.Subscribe(ctx, long, l.Key, "other")
 		}, nil), `
 0s SUBSCRIBE A
-1s a script -> 1 -
+1s script 2 -> 1 -
 1s PUBLISH -> 1 receiver -
 1s subscription closed -`},
 		"another channel": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub { return l.Client.Subscribe(ctx, "other") }, nil), `
 0s SUBSCRIBE A
-1s a script -> 0 -
+1s script 2 -> 0 -
 1s PUBLISH -> 0 receivers -
 4s subscription closed -`},
 		"UNSUBSCRIBE": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub {
@@ -130,14 +130,14 @@ func TestSubscriptionsAreDrawn(t *testing.T) {
 		}, nil), `
 0s SUBSCRIBE A
 0s UNSUBSCRIBE A
-1s a script -> 0 -
+1s script 2 -> 0 -
 1s PUBLISH -> 0 receivers -
 4s subscription closed -`},
 		"late subscription": {subscriber(func(ctx context.Context, l *toy.Locker) *redis.PubSub {
 			time.Sleep(2 * time.Second)
 			return toKey(ctx, l)
 		}, nil), `
-1s a script -> 0 -
+1s script 2 -> 0 -
 1s PUBLISH -> 0 receivers -
 2s SUBSCRIBE -
 6s subscription closed -`},
@@ -179,8 +179,8 @@ func TestSubscriptionsAreDrawn(t *testing.T) {
 					}
 					lines += "\n" + strings.NewReplacer("| ", "", ": ", "").Replace(strings.Join(strings.Fields(line), " "))
 				}
-				_, lines, _ = strings.Cut(lines, "a script -> 0 A") // B is refused
-				lines, _, _ = strings.Cut(lines, "\n"+strings.Fields(test.want[strings.LastIndex(test.want, "\n"):])[0]+" a script -> 1 B")
+				_, lines, _ = strings.Cut(lines, "script 1 -> 0 A") // B is refused
+				lines, _, _ = strings.Cut(lines, "\n"+strings.Fields(test.want[strings.LastIndex(test.want, "\n"):])[0]+" script 1 -> 1 B")
 				require.Equal(t, test.want, lines, "\n%s", report)
 			}
 		})

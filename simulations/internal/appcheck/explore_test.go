@@ -106,7 +106,7 @@ func TestTimelineHasKeysValuesAndLines(t *testing.T) {
 	testlevel.Normal(t)
 	text := timeline(explore(t, lastTicket(2, withStage5(sell)), within(1, 0)))
 	for _, row := range []string{
-		`0s  A lock.lua lock:\{ticket\} lock:\{ticket\}:waiters A's 10000 false +handlers_test.go:\d+\s+-> acquired`,
+		`0s  A lock.lua lock:\{ticket\} -> acquired +handlers_test.go:\d+`,
 		`0s  A read -> 1 +handlers_test.go:\d+`,
 		`10s  \* lock:\{ticket\} expires`,
 		`10.001s     B write +handlers_test.go:\d+`,

@@ -2,10 +2,12 @@ package appcheck
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
 	"redislocklab/simulations/trace"
@@ -18,6 +20,8 @@ type recorder struct {
 	labels labels
 	trace  trace.Trace
 	lines  fingerprint // of the stacks of all events
+
+	origins origins // only in a detailed run
 
 	afterCrash trace.Trace // notes of a process whose crash is not recorded yet
 }
@@ -53,9 +57,9 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 	}
 	if e.Callers != nil && e.Kind != trace.NotSent { // a select may decide at random whether the code tries to send
 		r.lines = mix(r.lines, *e.Callers)
-		if r.x.plan.detailed && e.Kind != trace.Sent && len(r.trace) < maxDetailed {
-			e.Source = r.x.processes[p.Index].callOfLibrary(stacktrace.Callers(e.Callers[:]))
-		}
+	}
+	if e.Callers != nil && e.Kind != trace.Sent && r.isDetailed() {
+		e.Source = r.origins.lineOf(r.x.processes[p.Index], stacktrace.Callers(e.Callers[:]))
 	}
 	r.trace = append(r.trace, e)
 	if e.Kind == trace.Crashed {
@@ -77,6 +81,15 @@ func (r *recorder) note(p *sim.Process, text string) {
 
 // maxDetailed limits the events for which all goroutines are dumped.
 const maxDetailed = 200
+
+func (r *recorder) isDetailed() bool { return r.x.plan.detailed && len(r.trace) < maxDetailed }
+
+// Idle looks for new goroutines while the calls that have started them are still on the stack.
+func (r *recorder) Idle() {
+	if r.isDetailed() && r.x.phase.Load() == running {
+		r.origins.add(r.x.processes, r.x.guard.Goroutines())
+	}
+}
 
 // Sends shows a command as an event of its own only if Redis blocks it.
 func (r *recorder) Sends(p *sim.Process, e trace.Event) (answered func()) {
@@ -136,7 +149,7 @@ func (r *recorder) repetitions(process string) (n int) {
 	return n
 }
 
-// withSources returns the trace with the source line of each step.
+// withSources returns the trace with the source line of each step, and the name of each script.
 func (r *recorder) withSources() trace.Trace {
 	for i := range r.trace {
 		e := &r.trace[i]
@@ -147,12 +160,29 @@ func (r *recorder) withSources() trace.Trace {
 		default:
 			e.Source = sourceLine(stacktrace.Callers(e.Callers[:]))
 		}
-		if e.Callers != nil && !isStep(e) {
-			e.Call = sender(stacktrace.Callers(e.Callers[:]))
-		}
-		e.Callers = nil
 	}
-	return withoutLateStarts(r.trace)
+	sim.NameScripts(r.trace)
+	return withoutLateStarts(withoutLockDetails(r.trace))
+}
+
+// withoutLockDetails omits what only concerns the inside of the lab's own locks: the renewals that a watchdog does not
+// send, and the expiry of their additional keys.
+func withoutLockDetails(all trace.Trace) (kept trace.Trace) {
+	isInner := map[string]bool{}
+	for _, e := range all {
+		explained, known := meaning.Explain(e)
+		c := explained.Command
+		if known && strings.HasPrefix(c.Name, "eval") && len(c.Args) > 3 {
+			for _, arg := range c.Args[3:] {
+				isInner[arg] = strings.HasPrefix(arg, c.Args[2]+":") // after the script and the number of keys
+			}
+		}
+		unsentRenewal := known && e.Kind == trace.NotSent && c.Script == "extend.lua"
+		if !unsentRenewal && !(e.Kind == trace.KeyExpired && isInner[e.Call]) {
+			kept = append(kept, e)
+		}
+	}
+	return kept
 }
 
 // withoutLateStarts omits the pause of a process that has not begun, if another process is paused midway for all that

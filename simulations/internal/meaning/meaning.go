@@ -130,6 +130,12 @@ func zeroOrWait(reply string) string {
 	return i18n.Sprintf("busy, %s left", trace.Seconds(left))
 }
 
+// FileOf returns the file name of the lab's script with this SHA-1: "unlock.lua"; "" for any other script.
+func FileOf(sha string) string {
+	_, name := path.Split(labScripts[sha].file)
+	return name
+}
+
 // scriptOf finds the lab's script that a command runs.
 func scriptOf(c trace.Command) (s script, found bool) {
 	switch {

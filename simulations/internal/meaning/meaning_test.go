@@ -32,7 +32,7 @@ func TestMeaningsAgreeWithTheOwner(t *testing.T) {
 		runner := simulations.NewRunner(lock)
 		for _, race := range beyond.Rows() {
 			run := runner.Play(t, race).Trace
-			require.NotContains(t, drawing.Lanes(run), "a script", "%s on %s", race.Name, lock.Name)
+			require.NotContains(t, drawing.Lanes(run), "script", "%s on %s", race.Name, lock.Name)
 			for i, e := range run {
 				if e.Kind == trace.Carried && !e.Command.Reply.Error {
 					said, agrees := agreesWithOwner(run[:i], e)

@@ -134,6 +134,7 @@ func (r *run) recordCommands(p *process, kind trace.Kind, cmds []redis.Cmder, er
 		if kind == trace.Carried {
 			c.Reply = sim.TraceReply(cmd, err)
 			c.Reply.Text = r.log.label(c.Reply.Text)
+			c.Reply.Message = sim.LabelWords(c.Reply.Message, r.log.label)
 		}
 		commands = append(commands, c)
 	}
@@ -173,6 +174,9 @@ func (r *run) describe(p *process, cmd redis.Cmder) trace.Command {
 	if c.Name == "evalsha" && len(c.Args) > 0 {
 		c.Script = c.Args[0]
 	}
+	if strings.HasPrefix(c.Name, "eval") && len(c.Args) > 0 {
+		c.Code = c.Args[0]
+	}
 	return c
 }
 
@@ -205,6 +209,7 @@ func (l *log) timeline(v violation) (tr trace.Trace) {
 		}
 		tr = append(tr, e)
 	}
+	sim.NameScripts(tr)
 	return tr
 }
 
@@ -220,7 +225,7 @@ func (l *log) event(entry entry, n *lockName) trace.Event {
 		}
 	}
 	if e.Callers != nil {
-		e.Source, e.Callers = bubble.LockLine(e.Callers[:]), nil
+		e.Source = bubble.LockLine(e.Callers[:])
 	}
 	return e
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -41,7 +42,11 @@ func (r *roundTrip) traceCommand() trace.Command {
 
 // TraceCommandHead is traceCommand for a pending step, of which only this is known.
 func (rt *Runtime) TraceCommandHead(name, firstArg string) trace.Command {
-	return trace.Command{Name: name, Script: rt.scriptName(name, firstArg)}
+	c := trace.Command{Name: name, Script: rt.scriptName(name, firstArg)}
+	if strings.HasPrefix(name, "eval") {
+		c.Code = firstArg
+	}
+	return c
 }
 
 func (rt *Runtime) traceReply(cmd redis.Cmder, err error) trace.Reply {
@@ -49,7 +54,17 @@ func (rt *Runtime) traceReply(cmd redis.Cmder, err error) trace.Reply {
 	if err == nil {
 		reply.Text = rt.Labels.Reply(cmd, reply.Text)
 	}
+	reply.Message = LabelWords(reply.Message, rt.Labels.Argument)
 	return reply
+}
+
+// LabelWords replaces each word of a message by its label.
+func LabelWords(message string, label func(string) string) string {
+	words := strings.Fields(message)
+	for i, word := range words {
+		words[i] = label(word)
+	}
+	return strings.Join(words, " ")
 }
 
 // TraceReply is the reply to a command as a trace shows it, but with its tokens.
@@ -66,9 +81,25 @@ func TraceReply(cmd redis.Cmder, err error) trace.Reply {
 		if code, _, _ := strings.Cut(message, " "); code != "ERR" { // a specific code is enough
 			message = code
 		}
-		return trace.Reply{Error: true, Text: message}
+		return trace.Reply{Error: true, Text: message, Message: scriptError(cmd, err)}
 	}
 	return trace.Reply{Text: replyText(cmd)}
+}
+
+// refusals are the codes with which a server declines to run a script. They need no text.
+var refusals = strings.Fields("NOSCRIPT LOADING READONLY OOM MOVED ASK TRYAGAIN CLUSTERDOWN")
+
+var scriptSHA = regexp.MustCompile(` script: [0-9a-f]{40},`)
+
+// scriptError returns the text of an error in a script, which EXEC may have run, without the SHA-1; "": it is another error.
+func scriptError(cmd redis.Cmder, err error) string {
+	_, fromRedis := errors.AsType[redis.Error](err)
+	code, _, _ := strings.Cut(err.Error(), " ")
+	runsScript := strings.HasPrefix(cmd.Name(), "eval") || cmd.Name() == "exec"
+	if !runsScript || !fromRedis || slices.Contains(refusals, code) {
+		return ""
+	}
+	return scriptSHA.ReplaceAllString(err.Error(), "")
 }
 
 // OtherReply is the text of a reply that is no single value.
