@@ -170,7 +170,7 @@ func Wrap(action, result string, width int) (lines []string) {
 	for Width(string(text)) > width {
 		fits := fitting(text, width)
 		cut := at
-		if cut < 0 || cut > fits {
+		if cut <= len("  ") || cut > fits { // the line begins with the result, or does not reach it
 			for cut = fits; cut > 0 && text[cut] != ' ' && !wide(text[cut]); cut-- {
 			}
 		}

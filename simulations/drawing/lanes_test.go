@@ -86,3 +86,7 @@ func TestConflictsFitTheLine(t *testing.T) {
 		}
 	}
 }
+
+func TestLongResultIsWrappedBetweenWords(t *testing.T) {
+	require.Equal(t, []string{"script 1", "  -> ERR value is", "  not an integer"}, drawing.Wrap("script 1", "ERR value is not an integer", 19))
+}
