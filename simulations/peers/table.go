@@ -16,7 +16,20 @@ type Table struct {
 	Figures  bool       // aligns the columns on the right
 }
 
-func (t Table) String() (text string) {
+// String returns the table for a terminal. Figures stand closer together if the table would be too wide otherwise.
+func (t Table) String() string {
+	const terminal = 80
+	text := t.withGap(" ")
+	for line := range strings.SplitSeq(text, "\n") {
+		if drawing.Width(line) > terminal {
+			return t.withGap("")
+		}
+	}
+	return text
+}
+
+// withGap returns the table with the gap after each figure.
+func (t Table) withGap(gap string) (text string) {
 	lines := linesOf(append([]string{""}, t.Headings...))
 	widths := make([]int, len(t.Headings)+1)
 	for _, row := range t.Rows {
@@ -31,7 +44,7 @@ func (t Table) String() (text string) {
 		row := ""
 		for i, cell := range line {
 			if t.Figures && i > 0 {
-				row += strings.Repeat(" ", widths[i]-drawing.Width(cell)+1) + cell + " "
+				row += strings.Repeat(" ", widths[i]-drawing.Width(cell)+1) + cell + gap
 			} else {
 				row += drawing.Pad(widths[i]+1, cell)
 			}

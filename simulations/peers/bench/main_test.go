@@ -73,6 +73,19 @@ func TestSaveWritesIntoThePage(t *testing.T) {
 	}
 }
 
+// The width of a column depends on what was measured, and a slow machine has long figures.
+func TestTablesOfASlowMachineFitATerminal(t *testing.T) {
+	var slow results
+	for _, c := range contestants() {
+		took := spread{low: 100, median: 200, high: 300}
+		slow.alone = append(slow.alone, alone{name: c.name, pairs: 1, ratio: took, micros: spread{median: 99_999}, allocations: 999})
+		slow.handoffs = append(slow.handoffs, handoff{name: c.name, waiters: 128, times: 1, p50: 9999, p99: 9999, unfair: 999, unfinished: true})
+	}
+	for line := range strings.Lines(slow.aloneTable().String() + slow.handoffTable().String()) {
+		require.LessOrEqual(t, utf8.RuneCountInString(line), 81, line)
+	}
+}
+
 // A short measurement has all tables, and a valid chart.
 func TestShortRun(t *testing.T) {
 	testlevel.Long(t)
