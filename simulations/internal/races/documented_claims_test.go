@@ -1,4 +1,4 @@
-package renewal_test
+package races_test
 
 import (
 	"context"
