@@ -20,40 +20,6 @@ const wanted = "; the judge needs New(client redis.UniversalClient, name string)
 
 const manual = "simulations/docs/judge-your-lock.md"
 
-// refuseMethods refuses a lock that lacks what is wanted.
-func (p *packages) refuseMethods(sentence string) error {
-	adapter := ProgramAdapter
-	if p.acceptsClient() {
-		adapter = PackageAdapter
-	}
-	return refuseWithout(adapter, noEntrypoint, sentence)
-}
-
-// acceptsClient reports whether the lock's package exports a function, a variable or a field for a simulated client.
-func (p *packages) acceptsClient() bool {
-	redis, err := p.Import(redisPackage)
-	if err != nil {
-		return false
-	}
-	fits := func(v *types.Var) bool {
-		return types.NewMethodSet(v.Type()).Len() > 0 &&
-			slices.ContainsFunc(clientTypes(redis), func(client types.Type) bool { return types.AssignableTo(client, v.Type()) })
-	}
-	for name, object := range p.lock.info.Defs {
-		switch object := object.(type) {
-		case *types.Func:
-			if name.IsExported() && slices.ContainsFunc(slices.Collect(object.Signature().Params().Variables()), fits) {
-				return true
-			}
-		case *types.Var:
-			if name.IsExported() && fits(object) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // entrypoint returns the name of the function through which the judge gets the lock: "Subject", or the constructor.
 func (p *packages) entrypoint(constructor string) (string, error) {
 	if constructor == handlerFunction {
@@ -173,4 +139,38 @@ LIST	})
 func (p *packages) hasFunction(name string) bool {
 	f, ok := p.lock.types.Scope().Lookup(name).(*types.Func)
 	return ok && f.Signature().TypeParams().Len() == 0
+}
+
+// refuseMethods refuses a lock that lacks what is wanted.
+func (p *packages) refuseMethods(sentence string) error {
+	adapter := ProgramAdapter
+	if p.acceptsClient() {
+		adapter = PackageAdapter
+	}
+	return refuseWithout(adapter, noEntrypoint, sentence)
+}
+
+// acceptsClient reports whether the lock's package exports a function, a variable or a field for a simulated client.
+func (p *packages) acceptsClient() bool {
+	redis, err := p.Import(redisPackage)
+	if err != nil {
+		return false
+	}
+	fits := func(v *types.Var) bool {
+		return types.NewMethodSet(v.Type()).Len() > 0 &&
+			slices.ContainsFunc(clientTypes(redis), func(client types.Type) bool { return types.AssignableTo(client, v.Type()) })
+	}
+	for name, object := range p.lock.info.Defs {
+		switch object := object.(type) {
+		case *types.Func:
+			if name.IsExported() && slices.ContainsFunc(slices.Collect(object.Signature().Params().Variables()), fits) {
+				return true
+			}
+		case *types.Var:
+			if name.IsExported() && fits(object) {
+				return true
+			}
+		}
+	}
+	return false
 }
