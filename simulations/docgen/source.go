@@ -36,7 +36,7 @@ func functionIn(file, source, name string) (string, error) {
 		return "", err
 	}
 	for _, d := range declared {
-		if d.Kind == token.TYPE || d.Name() != name {
+		if isCode := d.Kind == token.FUNC || d.Kind == token.VAR; !isCode || d.Name() != name {
 			continue
 		}
 		start := d.Syntax.Pos()
