@@ -23,7 +23,7 @@ func program(p *world.Process, lock preflight.Result, unlockOnce bool) {
 	if uncertain(err) {
 		err = acquire(p)
 	}
-	if !p.Inside() && !uncertain(err) {
+	if !p.Acquired() && !uncertain(err) {
 		return
 	}
 	p.Write()

@@ -75,14 +75,11 @@ func (a *Actor) Use(ttl time.Duration) {
 	ttl = a.world.clock.argument(ttl)
 	a.process.StartCall("Use", func(t *sim.RunToken) {
 		_ = a.tryLock(t, ttl)
-		if a.holder.Inside {
+		if a.holder.Inside || a.holder.Knows { // its lock may report a loss together with the success
 			_ = a.unlock(t, a.ctx)
 		}
-		if _, waits := a.lock.(locks.Waiter); waits {
-			_ = a.waitLock(t, ttl, a.world.clock.leaseOf(ttl))
-			if a.holder.Inside {
-				_ = a.unlock(t, a.ctx)
-			}
+		if _, waits := a.lock.(locks.Waiter); waits && a.waitLock(t, ttl, a.world.clock.leaseOf(ttl)) == nil {
+			_ = a.unlock(t, a.ctx)
 		}
 	})
 }

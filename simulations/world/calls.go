@@ -100,8 +100,10 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 	case err == nil:
 		a.world.judge.Unlocked(&a.holder)
 	case !sent && a.world.judge.HasFailed(&a.holder, "Unlock"): // the program repeats the call, and learns nothing new
-	case ctx.Err() != nil && !sent:
-		a.recordError(trace.UnlockWithEndedContext, err)
+	case ctx.Err() != nil && !sent && (a.process.Unanswered || errors.Is(err, ctx.Err())):
+		failed := failureOf(trace.UnlockWithEndedContext, err)
+		failed.Unsent = a.process.Unanswered
+		a.process.Record(failed)
 	default:
 		a.recordError("Unlock", err)
 		if sent && !a.process.Unanswered {
@@ -123,18 +125,25 @@ func (a *Actor) runLock(t *sim.RunToken, method string, call func() (result stri
 	return sent
 }
 
-// enter begins the critical section.
+// enter begins the critical section, unless the Context of the lock has ended already.
 func (a *Actor) enter() {
 	a.acquired = true
 	a.process.AddToHistory(a.world.now(), "", "inside")
+	var held context.Context // nil never reports a loss
+	if t, ok := a.lock.(locks.LossNotifier); ok {
+		held = t.Context()
+	}
+	if held != nil && held.Err() != nil {
+		a.process.AddToHistory(a.world.now(), "", "told")
+		a.world.judge.AcquiredAndTold(&a.holder, !a.hasPendingCommand(), causeOfLoss(held))
+		return
+	}
 	a.world.judge.Acquired(&a.holder)
 	if f, ok := a.lock.(locks.Fencer); ok {
 		a.holder.Fence, a.holder.Fences = f.FencingToken(), true
 	}
-	if t, ok := a.lock.(locks.LossNotifier); ok {
-		if held := t.Context(); held != nil { // nil never reports a loss
-			go a.watchLoss(held, a.holder.Epoch)
-		}
+	if held != nil {
+		go a.watchLoss(held, a.holder.Epoch)
 	}
 }
 
@@ -152,12 +161,16 @@ func (a *Actor) watchLoss(held context.Context, epoch int) {
 	t.Yield("told")
 	if a.holder.Inside && a.holder.Epoch == epoch {
 		a.process.AddToHistory(a.world.now(), "", "told")
-		cause := ""
-		if context.Cause(held) == errLockReturned {
-			cause = i18n.Text("the context passed to Lock has ended")
-		}
-		a.world.judge.LossReported(&a.holder, !a.hasPendingCommand(), cause)
+		a.world.judge.LossReported(&a.holder, !a.hasPendingCommand(), causeOfLoss(held))
 	}
+}
+
+// causeOfLoss returns why the Context of a lock has ended; "" if that is unknown.
+func causeOfLoss(held context.Context) string {
+	if context.Cause(held) == errLockReturned {
+		return i18n.Text("the context passed to Lock has ended")
+	}
+	return ""
 }
 
 // write changes the protected resource, if the process is in the critical section.
@@ -174,7 +187,9 @@ func (a *Actor) hasPendingCommand() bool {
 	return len(steps) > 0 && steps[0].Point != Write
 }
 
-func (a *Actor) recordError(call string, err error) {
+func (a *Actor) recordError(call string, err error) { a.process.Record(failureOf(call, err)) }
+
+func failureOf(call string, err error) trace.Event {
 	text, _, _ := strings.Cut(strings.TrimPrefix(err.Error(), "lock: "), "\n")
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
@@ -182,5 +197,5 @@ func (a *Actor) recordError(call string, err error) {
 	case errors.Is(err, sim.ErrNoReply):
 		text = trace.NoReply
 	}
-	a.process.Record(trace.Event{Kind: trace.Failed, Call: call, Error: text})
+	return trace.Event{Kind: trace.Failed, Call: call, Error: text}
 }

@@ -182,6 +182,9 @@ func (p *Process) StartsLate() bool {
 // Inside reports whether it is in the critical section.
 func (p *Process) Inside() bool { return p.actor.holder.Inside }
 
+// Acquired reports whether its lock has reported a success. It must then call Unlock, even if it was told of a loss at once.
+func (p *Process) Acquired() bool { return p.actor.acquired }
+
 // TryLock tries to acquire the lock once.
 func (p *Process) TryLock(ttl time.Duration) error {
 	return p.actor.tryLock(p.token, p.actor.world.clock.argument(ttl))
