@@ -44,7 +44,11 @@ func TestCostsAgreeWithTheJudge(t *testing.T) {
 			}
 			cost := course.Races[race.Name].Cost
 			finding := userlock.Finding{Race: race.Name, Invariant: run.Violation.Invariant, Run: &run}
-			require.Equal(t, consequences[cost], finding.Consequence(), "%s on %s", race.Name, lock.Name)
+			want := consequences[cost]
+			if race.Name == course.Partition { // its run ends before the second holder enters
+				want = userlock.Unprotected
+			}
+			require.Equal(t, want, finding.Consequence(), "%s on %s", race.Name, lock.Name)
 			require.Equal(t, cost == course.WrongError, run.Violation.Invariant == judge.Honest)
 		}
 	}

@@ -74,6 +74,7 @@ func (l *Lab) judgeOutput(args []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	lock.StopsEarly = true
 	judged, err := l.runLock(lock)
 	return markdown.Fence("text", judgeText(lock, judged.Conclude(lock), detail{}, false)), err
 }

@@ -45,6 +45,7 @@ func (l *Lab) judge(args arguments) error {
 		err = l.findSource(commands.AnySource)
 	}
 	if err == nil {
+		lock.StopsEarly = wantsShortResult(args)
 		judged, err = l.runLock(lock)
 	}
 	if errors.Is(err, interrupted) {
@@ -69,31 +70,43 @@ func (l *Lab) judge(args arguments) error {
 	return nil
 }
 
+// wantsShortResult reports whether the user has asked neither for all results, nor for a certain exploration.
+func wantsShortResult(args arguments) bool {
+	return args.show+args.format+args.actors+args.expiries+args.faults+args.promises == ""
+}
+
 // runLock judges a lock in processes of its own, and shows the progress.
 func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	lock.Dir, lock.Together = l.Dir, l.built
 	notice := l.noticer()
-	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, func(f userlock.Finding) {
-		switch {
-		case f.Bounds != nil:
-			notice(i18n.Sprintf("every interleaving: %s", countSchedules(f.Schedules)))
-		case f.Sequences && !f.OnServer:
-			notice(i18n.Sprintf("sequences of calls: %d", f.Schedules))
-		case f.OnServer && lock.Program != "":
-			notice(i18n.Sprintf("%s in real time", f.Race))
-		case f.OnServer:
-			notice(i18n.Sprintf("%s on your server", f.Race))
-		case f.RuleName != "": // the names of rules have no translation
-			notice(fmt.Sprintf(i18n.TextIn("progress", "rule: %s"), f.RuleName))
-		default:
-			notice(f.Title())
-		}
-	})
+	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, func(f userlock.Finding) { notice(progressOf(lock, f)) })
 	l.showProgress("")
 	if ctx.Err() != nil {
 		return judged, interrupted
 	}
 	return judged, err
+}
+
+// progressOf names the step that runs. The name alone, such as "rule: no connection", would read like a finding.
+func progressOf(lock userlock.Lock, f userlock.Finding) string {
+	return i18n.Sprintf("In progress: %s", describeStep(lock, f))
+}
+
+func describeStep(lock userlock.Lock, f userlock.Finding) string {
+	switch {
+	case f.Bounds != nil:
+		return i18n.Sprintf("every interleaving: %s", countSchedules(f.Schedules))
+	case f.Sequences && !f.OnServer:
+		return i18n.Sprintf("sequences of calls: %d", f.Schedules)
+	case f.OnServer && lock.Program != "":
+		return i18n.Sprintf("%s in real time", f.Race)
+	case f.OnServer:
+		return i18n.Sprintf("%s on your server", f.Race)
+	case f.RuleName != "": // the names of rules have no translation
+		return fmt.Sprintf(i18n.TextIn("progress", "rule: %s"), f.RuleName)
+	default:
+		return f.Title()
+	}
 }

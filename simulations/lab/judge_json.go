@@ -49,7 +49,7 @@ import (
 //
 //	promise      the broken promise
 //	text         what happened
-//	consequence  "two holders", "blocked", "fails" or "delay"; package userlock explains them
+//	consequence  "two holders", "unprotected", "blocked", "fails", "gives up" or "delay"; package userlock explains them
 //	solution     the stage that prevents it, or "fenced"
 //	race         the race in which it happened
 //	schedule     otherwise its schedule, which begins with "Seq:" for a sequence of calls, and "rule:" for a rule

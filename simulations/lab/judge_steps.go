@@ -8,6 +8,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
@@ -143,8 +144,10 @@ func rulesNotKept(rules []userlock.Finding) (text string) {
 	for _, f := range rules {
 		switch {
 		case f.Convention || f.Verdict != verdict.Broken:
-		case f.SharesObject:
+		case f.Cause == cause.Reentrant:
 			shared = paragraph(i18n.Text("Goroutines must not share a lock object. That is usual for a reentrant lock."))
+		case f.SharesObject:
+			shared = paragraph(i18n.Text("Goroutines must not share a lock object."))
 		default:
 			text += paragraph(i18n.Sprintf("The verdict does not depend on this rule, which the lock does not keep: %s", f.Rule))
 		}

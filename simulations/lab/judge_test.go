@@ -78,13 +78,15 @@ func TestJudgeNamesTheCauseOfSkippedSteps(t *testing.T) {
 }
 
 // The embedded Redis may not support a command of the lock, while the server of REDIS_URL does.
+var runWithTwoHolders = &verdict.Report{Trace: trace.Trace{{Believe: "AB"}}}
+
 func TestJudgeShowsVerdictsOfTheServerOnly(t *testing.T) {
 	const reason = "the simulation does not support FCALL"
 	lock := userlock.Lock{Folder: "mine"}
 	judged := userlock.Judged{Methods: []string{"TryLock", "Unlock"}, Key: "mine:order", Findings: []userlock.Finding{
 		{Race: "misdelete", Verdict: verdict.NotJudged, Reason: reason},
 		{Bounds: &explorer.Bounds{Actors: 2}, Checked: []judge.Invariant{judge.OwnerOnly}, Verdict: verdict.NotJudged, Reason: reason},
-		{Race: "misdelete", OnServer: true, Verdict: verdict.Broken, Invariant: judge.OwnerOnly, Story: "A deletes the lock of B\n"},
+		{Race: "misdelete", OnServer: true, Verdict: verdict.Broken, Invariant: judge.OwnerOnly, Run: runWithTwoHolders, Story: "A deletes the lock of B\n"},
 	}}
 	text := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
 	require.Regexp(t, `(?m)^  misdelete .*not judged .*BROKEN$`, text)
@@ -153,13 +155,13 @@ func results() []userlock.Judged {
 		return userlock.Judged{Methods: []string{"TryLock", "Unlock"}, Ignored: []string{"Extend"}, Key: "mine:order", Promises: promises, Findings: findings}
 	}
 	broken := func(race string, promise judge.Invariant, why cause.Cause) userlock.Finding {
-		return userlock.Finding{Race: race, Verdict: verdict.Broken, Invariant: promise, Cause: why, Story: "(" + race + ")\n"}
+		return userlock.Finding{Race: race, Verdict: verdict.Broken, Invariant: promise, Cause: why, Run: runWithTwoHolders, Story: "(" + race + ")\n"}
 	}
 	holds := userlock.Finding{Race: "misdelete", Verdict: verdict.Holds}
 	explored := userlock.Finding{Bounds: &explorer.Bounds{Actors: 2}, Checked: promises, Verdict: verdict.Holds, Schedules: 44}
 	sequences := userlock.Finding{Sequences: true, Checked: promises, Verdict: verdict.Holds, Schedules: 1200, Length: 4}
 	rule := userlock.Finding{RuleName: "two-names", Verdict: verdict.Broken, Rule: "A.", Message: "B", Asked: "contract/common.go:1"}
-	reentrant := userlock.Finding{RuleName: "a shared lock", SharesObject: true, Verdict: verdict.Broken, Rule: "C.", Message: "D", Asked: rule.Asked}
+	reentrant := userlock.Finding{RuleName: "a shared lock", SharesObject: true, Cause: cause.Reentrant, Verdict: verdict.Broken, Rule: "C.", Message: "D", Asked: rule.Asked}
 	tooMany := userlock.Finding{Bounds: explored.Bounds, Checked: promises, Verdict: verdict.Stopped}
 	return []userlock.Judged{
 		with(holds, broken("overrun", judge.Exclusion, ""), explored, sequences, rule),
@@ -233,4 +235,18 @@ func TestEveryKindOfViolationHasARunInJSON(t *testing.T) {
 	require.Equal(t, []jsonEvent{
 		{Process: "B", Action: "DEL name", Result: "1"}, {Seconds: 0.5, Process: "B", Action: "TryLock()", Result: "true, nil"},
 	}, eventsOfTranscript(transcript))
+}
+
+func TestOnlyThePlainCommandStopsEarly(t *testing.T) {
+	require.True(t, wantsShortResult(arguments{lock: "mine", rules: "all"}))
+	for _, args := range []arguments{{show: showAll}, {format: "json"}, {actors: "2"}, {expiries: "1"}, {faults: "1"}, {promises: "told"}} {
+		require.False(t, wantsShortResult(args), args)
+	}
+}
+
+// Without a terminal, these lines stay in the output.
+func TestProgressSaysThatItIsNoResult(t *testing.T) {
+	for _, f := range []userlock.Finding{{Step: "misdelete"}, {RuleName: "two names"}, {Sequences: true}, {Bounds: &explorer.Bounds{}}} {
+		require.Regexp(t, "^In progress: .", progressOf(userlock.Lock{}, f))
+	}
 }

@@ -40,7 +40,7 @@ var classes = []struct {
 	solution    string
 	realTime    bool // also test the race on a real server
 }{
-	{"looks, then sets", "simultaneous", judge.OwnerOnly, TwoHolders, "1", false},
+	{"looks, then sets", "simultaneous", judge.OwnerOnly, TwoHolders, "3", false},
 	{"plain delete", "misdelete", judge.OwnerOnly, TwoHolders, "2", false},
 	{"token of the process", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
 	{"token of the process; one client", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
@@ -62,6 +62,7 @@ var classes = []struct {
 	{"waits; watchdog after a wait; gives up", "long-work", judge.Exclusion, TwoHolders, "5", false},
 	{"waits; succeeds at the limit", "wait-limit", judge.Exclusion, TwoHolders, "4", true},
 	{"waits; never tries again", "no-wake-up", judge.BoundedWait, Blocked, "4", false},
+	{"waits; ten tries", "no-wake-up", judge.BoundedWait, GivesUp, "4", false},
 	{"waits", "lost-reply", judge.NoOrphan, Delay, "4", false},
 	{"waits; loads its script", "lost-reply", judge.NoOrphan, Delay, "4", false},
 }

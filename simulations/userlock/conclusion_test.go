@@ -16,7 +16,6 @@ import (
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -105,13 +104,6 @@ func TestConclude(t *testing.T) {
 		require.Equal(t, test.kept, c.Kept, name)
 		require.Equal(t, test.broken, c.Broken, name)
 	}
-}
-
-func TestRemark(t *testing.T) {
-	require.Empty(t, Finding{}.Remark())
-	require.Empty(t, Finding{Run: &verdict.Report{Trace: trace.Trace{{Call: "Unlock"}}}}.Remark())
-	remark := Finding{Run: &verdict.Report{Trace: trace.Trace{{Call: trace.UnlockWithEndedContext}}}}.Remark()
-	require.Contains(t, remark, "context.WithoutCancel")
 }
 
 func TestViolationOfRuleNamesItsPromise(t *testing.T) {

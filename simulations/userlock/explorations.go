@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/verdict"
@@ -30,6 +31,11 @@ const maxStates = 1_000_000
 func (s *session) exploreAllBreaks(Finding) Finding {
 	bounds, timeLimit, sent := s.firstBounds(), s.For, 0
 	for first := true; ; first = false {
+		if s.StopsEarly && s.knowsTheWorst() {
+			skipped := explorationOf(bounds)
+			skipped.Verdict, skipped.Cause = verdict.NotOffered, cause.WorstIsKnown
+			return skipped
+		}
 		found := s.exploreWithin(timeLimit, bounds)
 		next, ok := nextBounds(bounds, found, first)
 		if !ok {
@@ -42,6 +48,12 @@ func (s *session) exploreAllBreaks(Finding) Finding {
 			bounds.MaxCommands = max(1, min(total-sent, total/3))
 		}
 	}
+}
+
+// knowsTheWorst reports whether a violation has shown two holders, so that no further run can change the result.
+func (s *session) knowsTheWorst() bool {
+	c := Conclusion{Judged: s.results.Judged, selected: s.Bounds.Check != nil}
+	return slices.ContainsFunc(c.Findings, func(f Finding) bool { return c.isViolation(f) && f.Consequence() == TwoHolders })
 }
 
 // firstBounds leaves a third of the commands for explorations after the first. A second Unlock would hide a watchdog that
@@ -61,13 +73,14 @@ func (s *session) firstBounds() explorer.Bounds {
 // nextBounds returns the bounds of the exploration after one with this result, if another one can find more.
 func nextBounds(bounds explorer.Bounds, found Finding, first bool) (next explorer.Bounds, ok bool) {
 	rest := slices.DeleteFunc(slices.Clone(bounds.Check), func(i judge.Invariant) bool { return i == found.Invariant })
+	isMinor := found.Consequence() == Delay || found.Consequence() == GivesUp
 	switch {
 	case found.Verdict == verdict.Stopped && bounds.Faults > 0 && first:
 		bounds.Faults = 0
 		return bounds, true
 	case found.Verdict != verdict.Broken, found.Cause.IsPanic(): // a panic would end the next one, too
 		return bounds, false
-	case found.Consequence() == Delay && !slices.Contains(bounds.ExcuseDelays, found.Invariant): // the lock may also stay blocked
+	case isMinor && !slices.Contains(bounds.ExcuseDelays, found.Invariant): // the lock may also stay blocked
 		bounds.ExcuseDelays = append(slices.Clone(bounds.ExcuseDelays), found.Invariant)
 		return bounds, found.Run.Schedule != ""
 	case len(rest) < len(bounds.Check):

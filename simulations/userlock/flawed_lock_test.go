@@ -91,6 +91,7 @@ func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool
 	if l.has("token of the process") {
 		token = l.flawedProcess.token
 	}
+	began := time.Now()
 	if acquired, err := l.set(ctx, token, ttl); !acquired {
 		return false, err
 	}
@@ -100,6 +101,16 @@ func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool
 	held, stop := context.WithCancel(ctx)
 	if l.has("tells") {
 		time.AfterFunc(3*ttl, stop)
+	}
+	if l.has("ends at once") {
+		stop()
+	}
+	if l.has("ends with its lease") {
+		left := time.Until(began.Add(ttl * 9 / 10))
+		time.AfterFunc(left, stop)
+		if left <= 0 {
+			stop()
+		}
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -130,6 +141,8 @@ func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (
 		}
 		err := l.client.Set(ctx, l.key, token, ttl).Err()
 		return err == nil, err
+	case l.has("always sets the TTL"):
+		defer l.client.PExpire(ctx, l.key, ttl)
 	case l.has("truncates"):
 		ttl = ttl.Truncate(time.Second)
 	case l.has("loads its script"):
@@ -187,6 +200,9 @@ func (l *flawedLock) renew(ctx context.Context, token string, ttl time.Duration)
 }
 
 func (l *flawedLock) Unlock(ctx context.Context) error {
+	if l.has("checks the context") && ctx.Err() != nil {
+		return ctx.Err()
+	}
 	l.mu.Lock()
 	token, stop := l.token, l.stop
 	l.stop = nil
@@ -205,7 +221,10 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 	if l.has("plain delete") || l.has("looks, then deletes") {
 		return l.client.Del(ctx, l.key).Err()
 	}
-	return l.client.Eval(context.WithoutCancel(ctx), releaseScript, []string{l.key}, token).Err()
+	if !l.has("releases with the context") {
+		ctx = context.WithoutCancel(ctx)
+	}
+	return l.client.Eval(ctx, releaseScript, []string{l.key}, token).Err()
 }
 
 // releaseThenStop forgets the watchdog only if its second command fails, unless it "never stops after an error".
@@ -235,7 +254,10 @@ func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
 	} else if l.has("polls fast") {
 		pause = 10 * time.Millisecond
 	}
-	for {
+	for tries := 1; ; tries++ {
+		if l.has("ten tries") && tries > 10 {
+			return errors.New("busy")
+		}
 		if acquired, err := l.acquire(ctx, ttl, renews); acquired || err != nil {
 			return err
 		}

@@ -61,11 +61,11 @@ func TestSequencesInRealTime(t *testing.T) {
 		want      Consequence
 	}{
 		{"stops after the release", "failed-unlock", Blocked},
-		{"trusts its flag", "try-after-loss", TwoHolders},
+		{"trusts its flag", "try-after-loss", Unprotected},
 		{"keeps the stop signal", "use-after-loss", TwoHolders},
 		{"keeps the first period", "two-ttls", TwoHolders},
 		{"counts from the start of the wait", "work-after-wait", Delay},
-		{"takes by force", "work-after-wait", TwoHolders},
+		{"takes by force", "work-after-wait", Unprotected},
 	} {
 		all.Go(func() {
 			t.Run(test.bug, func(t *testing.T) {

@@ -3,7 +3,6 @@ package userlock
 import (
 	"bytes"
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
@@ -40,6 +39,9 @@ type Judged struct {
 
 	// BoundToContext: the watchdog ends with the context that was passed to TryLock.
 	BoundToContext bool
+
+	// Reentrant: the holder of a program's lock can acquire it again. For a lock in Go, a rule shows that.
+	Reentrant bool
 
 	// OnlyCrashes: only the first half of the promise no-orphan counts.
 	OnlyCrashes bool
@@ -234,8 +236,8 @@ func (f Finding) Failure() string {
 	return strings.TrimSpace(f.Message)
 }
 
-// Remark explains a call of Unlock that may surprise: one that fails and is not repeated, one without an acquisition, or one
-// with the context of the wait, which looks as if the simulator had ended it. It is "" for other runs.
+// Remark explains a call that may surprise: a Lock that gives up, or an Unlock that fails and is not repeated, that has no
+// acquisition, or that has the context of the wait, which looks as if the simulator had ended it. It is "" for other runs.
 func (f Finding) Remark() string {
 	if f.renewsAfterFailedUnlock() {
 		return i18n.Text("Unlock has failed, and the watchdog goes on renewing the lock. " +
@@ -244,11 +246,18 @@ func (f Finding) Remark() string {
 	if f.Cause == cause.PanicUnacquired && f.Rule == "" {
 		return i18n.Text("The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there.")
 	}
-	if f.Run == nil || !slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool { return e.Call == trace.UnlockWithEndedContext }) {
+	switch unlock, found := f.unlockWithEndedContext(); {
+	case f.conflict().Conflict.Kind == trace.GaveUpEarly:
+		return i18n.Text("Lock gives up by itself, for example after a fixed number of tries. " +
+			"Let it try until its context ends, or make its callers expect that error.")
+	case !found:
 		return ""
+	case unlock.Unsent:
+		return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
+			"It must release the lock all the same: context.WithoutCancel")
 	}
 	return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
-		"It must release the lock all the same: context.WithoutCancel")
+		"It must release the lock all the same, and not return early with the error of that context.")
 }
 
 // render fills the fields that are not in JSON. Only the parent process calls it.

@@ -102,6 +102,9 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}
 	switch untried := c.Untried(); {
+	case c.lastExploration().Cause == cause.WorstIsKnown:
+		sentences = append(sentences, i18n.Text("Other interleavings: the judge has skipped them, because it has found two holders already. "+
+			"SHOW=all tries them, and may find more broken promises."))
 	case untried != "" && c.Verdict == verdict.Broken: // a longer run would not change the verdict
 		sentences = append(sentences, i18n.Text("Other interleavings."))
 	case untried != "":
@@ -157,6 +160,15 @@ func (c Conclusion) OtherReasons() (others []string) {
 	return others
 }
 
+// Reentry says that the holder of a program's lock can acquire it again; "" if it cannot.
+func (c Conclusion) Reentry() string {
+	if !c.Reentrant {
+		return ""
+	}
+	return i18n.Text("The holder can acquire the lock again, so callers must not share a lock object unless it tells them apart. " +
+		"That is usual for a reentrant lock.")
+}
+
 func (c Conclusion) assumptions() []string {
 	if c.Findings == nil {
 		return nil
@@ -170,6 +182,9 @@ func (c Conclusion) assumptions() []string {
 	}
 	if slices.Equal(c.Renews, []string{"Lock"}) {
 		sentences = append(sentences, i18n.Text("Callers use Lock for long work, because TryLock starts no watchdog."))
+	}
+	if reentry := c.Reentry(); reentry != "" {
+		sentences = append(sentences, reentry)
 	}
 	if c.BoundToContext {
 		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because the watchdog ends with it."))

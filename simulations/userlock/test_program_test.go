@@ -100,7 +100,10 @@ func (p *testProgram) execute(ctx context.Context, call, argument string) (resul
 }
 
 func (p *testProgram) try(ctx context.Context, ttl time.Duration) (acquired bool, err error) {
-	if p.held > 0 {
+	if p.held > 0 && p.behaviour == "blocks its holder" {
+		select {}
+	}
+	if p.held > 0 && p.behaviour != "refuses its holder" {
 		p.held++ // it is reentrant
 		return true, nil
 	}

@@ -20,6 +20,8 @@
 // wake-up, and a TTL under a second, which a lock may refuse. A watchdog must renew atomically, keep the TTL, and stop
 // after Unlock. Unlock is also called without an acquisition.
 //
+// Once a violation has shown two holders, plain make judge skips the remaining explorations: see Lock.StopsEarly.
+//
 // General rules apply to every lock, and conventions are those of the stages. If the package does not define ErrNotHeld,
 // ErrHeld, ErrBusy, ErrInvalid or ErrLost, any error is accepted in its place. These checks change the verdict only if
 // they show a second holder, or a panic in ordinary use.
@@ -38,9 +40,11 @@
 //
 // A violation has one of these consequences, the worst first:
 //
-//	two holders  Two processes can work, or write, at the same time.
+//	two holders  In the run, two processes hold the lock, or believe that, at the same time.
+//	unprotected  The lock does not protect a holder, for example after a loss, but the run has no second one.
 //	blocked      The lock, or a waiter, stays blocked for longer than a TTL.
 //	fails        The lock panics, does not work, or never stops sending commands.
+//	gives up     Lock returns an error before its context ends, for example after its own number of tries.
 //	delay        A process waits for one TTL at most. Most locks that poll get this.
 //
 // # Limits
@@ -95,6 +99,8 @@ type Lock struct {
 	Race     string        // judge only this race
 	Schedule string        // replay only this schedule, or this sequence of calls
 	Offline  bool          // do not use the server of REDIS_URL
+
+	StopsEarly bool // skip the remaining explorations as soon as a violation has shown two holders
 
 	Constructor string // the function that returns a lock; "": New, or Subject; "Buy": a handler of the ticket shop
 	Test        string // the name of the test of this program that calls Judge, for a lock that cannot be built separately

@@ -159,7 +159,7 @@ func (r Report) Parts() (timeline trace.Trace, sentences string) {
 		if r.Violation.Invariant == judge.NoOrphan && r.Trace[len(r.Trace)-1].Conflict.Kind == trace.OwnKey {
 			text += i18n.Text(secondHalf) + "\n"
 		}
-		if lines := drawing.SourceLines(r.Trace); lines != "" {
+		if lines := drawing.SourceLines(upToConflict(r.Trace)); lines != "" {
 			text += lines + "\n"
 		}
 		if r.Tries > 0 {
@@ -168,6 +168,16 @@ func (r Report) Parts() (timeline trace.Trace, sentences string) {
 		return r.Trace, text
 	}
 	return r.Shown(), ""
+}
+
+// upToConflict omits the events that only show the consequence of a violation.
+func upToConflict(run trace.Trace) trace.Trace {
+	for i, e := range run {
+		if e.Conflict.Kind != "" {
+			return run[:i+1]
+		}
+	}
+	return run
 }
 
 // Shown is the part of the trace that is drawn. A race that holds ends when it has made its point.

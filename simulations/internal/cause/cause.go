@@ -58,6 +58,7 @@ const (
 	Irreproducible Cause = "irreproducible"    // a repeated run has another result
 	ProgramRefused Cause = "program-refused"   // a program or its adapter does not work
 	RunsInRealTime Cause = "runs-in-real-time" // another step has the result of the race
+	WorstIsKnown   Cause = "worst-is-known"    // an earlier step has shown two holders
 
 	InvalidOption    Cause = "invalid-option" // of make judge, or an invalid REDIS_URL
 	NoSource         Cause = "no-source"      // the folder or the file of the lock is missing, or has no Go code
@@ -80,6 +81,7 @@ const (
 // What the test of a broken rule has observed.
 const (
 	Busy             Cause = "busy"               // a call has returned ErrBusy, and the rule expects another result
+	Reentrant        Cause = "reentrant"          // the holder has acquired the lock again
 	SlowUnlock       Cause = "slow-unlock"        // Unlock waits for the next renewal
 	Polls            Cause = "polls"              // a waiter sends too many commands
 	SendsDuration    Cause = "sends-duration"     // an argument of a command is a time.Duration

@@ -29,8 +29,9 @@ type violation struct {
 	text     string
 	conflict trace.ConflictKind // "": the timeline has no mark
 	object   *lockObject        // whose lock it concerns
-	event    int                // that breaks the rule and ends the timeline, counted from 1; 0: the last one
+	event    int                // that breaks the rule, counted from 1; 0: the last one
 	against  int                // the earlier event that it conflicts with; 0: none
+	overlap  int                // a later event, in which a second holder enters; it ends the timeline instead of event. 0: none
 }
 
 // violate keeps a violation if its promise is checked, and if it is the worst of the run.

@@ -193,7 +193,7 @@ func (l *log) label(value string) string {
 // timeline returns the trace that shows a violation.
 func (l *log) timeline(v violation) (tr trace.Trace) {
 	n, against := v.object.name, 0
-	for i, entry := range l.entries[:v.event] {
+	for i, entry := range l.entries[:max(v.event, v.overlap)] {
 		if entry.only != nil && entry.only != n {
 			continue
 		}
@@ -206,6 +206,9 @@ func (l *log) timeline(v violation) (tr trace.Trace) {
 		}
 		if i+1 == v.event && v.conflict != "" {
 			e.SetConflict(trace.Conflict{Kind: v.conflict, Process: v.object.process.name}, against)
+		}
+		if i+1 == v.overlap {
+			e.SetConflict(trace.Conflict{Kind: trace.Overlap, Process: v.object.process.name}, against)
 		}
 		tr = append(tr, e)
 	}

@@ -196,6 +196,7 @@ func (r *run) checkOverlap(o *lockObject) {
 		if by := holder.removedBy; by != nil {
 			deleted := overlap
 			deleted.promise, deleted.conflict, deleted.event = judge.OwnerOnly, trace.KeyDeleted, holder.removedAt
+			deleted.overlap = o.entered
 			deleted.text = i18n.Sprintf("a call of %s deleted the lock that %s holds", by.label, holder.label)
 			r.violate(deleted)
 		}

@@ -31,7 +31,15 @@ func smallestFor(steps string) sequences.Bounds {
 	}
 }
 
-func conflictOf(r verdict.Report) trace.ConflictKind { return r.Trace[len(r.Trace)-1].Conflict.Kind }
+// conflictOf returns the first conflict. A later one only shows its consequence.
+func conflictOf(r verdict.Report) trace.ConflictKind {
+	for _, e := range r.Trace {
+		if e.Conflict.Kind != "" {
+			return e.Conflict.Kind
+		}
+	}
+	return ""
+}
 
 func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
 	for name, want := range map[string]struct {

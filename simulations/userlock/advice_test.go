@@ -1,0 +1,107 @@
+package userlock
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
+)
+
+// resultOf returns the result of one race, or of one schedule with a fault.
+func resultOf(t *testing.T, lock, race, schedule string, promises ...judge.Invariant) Finding {
+	s := sessionFor(t, lock, promises...)
+	s.Race, s.Schedule, s.Bounds.Expiries, s.Bounds.Faults = race, schedule, 1, 1
+	return concludeWithoutRules(s).Last()
+}
+
+// A is paused during TryLock until B holds the lock.
+func TestHolderWhoseContextHasEndedWasTold(t *testing.T) {
+	for lock, overlaps := range map[string]bool{"tells": true, "tells; ends with its lease": false} {
+		found := resultOf(t, lock, "", "AstBA", judge.Exclusion)
+		require.NotNil(t, found.Run, found.Message)
+		require.Equal(t, overlaps, found.Verdict == verdict.Broken, found.Run)
+		require.Equal(t, !overlaps, found.hasEvent(trace.Told), found.Run)
+	}
+
+	// The process still calls Unlock, because its key may outlast the Context.
+	s := sessionFor(t, "tells; ends at once", judge.NoOrphan)
+	s.Bounds.Actors = 1
+	found := s.explore(explorationOf(s.Bounds))
+	require.Equal(t, verdict.Holds, found.Verdict, found.Run)
+}
+
+func TestAdviceAboutTheContextOfUnlock(t *testing.T) {
+	for lock, advice := range map[string]string{"releases with the context": "WithoutCancel", "checks the context": "return early"} {
+		s := sessionFor(t, "waits; "+lock, judge.NoOrphan)
+		s.Bounds.Actors = 1
+		require.Contains(t, s.explore(explorationOf(s.Bounds)).Remark(), advice)
+	}
+
+	// After two lost replies, this lock refuses Unlock because it knows of no acquisition.
+	s := sessionFor(t, "waits", judge.NoOrphan)
+	s.Bounds.Actors, s.Bounds.Faults = 1, 2
+	s.Schedule = "ArAr"
+	found := concludeWithoutRules(s).Last()
+	require.Equal(t, judge.NoOrphan, found.Invariant, found.Run)
+	require.Empty(t, found.Remark(), found.Run)
+}
+
+// Stage 1 does not keep owner-only.
+func TestOwnerOnlyIsNotSentToStage1(t *testing.T) {
+	for _, kind := range []trace.ConflictKind{trace.KeyDeleted, trace.KeyOverwritten, trace.LeaseChanged, trace.ShortLease} {
+		run := &verdict.Report{Trace: trace.Trace{{Conflict: trace.Conflict{Kind: kind}}}}
+		require.Equal(t, "3", Conclusion{}.Solution(Finding{Verdict: verdict.Broken, Invariant: judge.OwnerOnly, Run: run}), kind)
+	}
+}
+
+func TestTwoHoldersNeedsARunWithTwo(t *testing.T) {
+	for _, test := range []struct {
+		lock, race string
+		want       Consequence
+	}{
+		{"plain delete", "misdelete", TwoHolders},
+		{"always sets the TTL", "misdelete", Unprotected},
+		{"tells", "partition", Unprotected},
+		{"token of the process", "one-process", TwoHolders},
+	} {
+		found := resultOf(t, test.lock, test.race, "")
+		require.Equal(t, verdict.Broken, found.Verdict, test.lock)
+		require.Equal(t, test.want, found.Consequence(), found.Run)
+	}
+	sequence := resultOf(t, "token of the process", "one-process", "").Run.Trace
+	require.Equal(t, trace.Overlap, sequence[len(sequence)-1].Conflict.Kind, "it goes on until the second holder enters")
+}
+
+func TestExplorationIsSkippedOnlyAfterTwoHolders(t *testing.T) {
+	testlevel.Normal(t)
+	for lock, skipped := range map[string]bool{"plain delete": true, "truncates": false, "": false} {
+		s := sessionFor(t, lock)
+		s.StopsEarly = true
+		c := concludeWithoutRules(s)
+		require.Equal(t, skipped, c.Explorations[0].Cause == cause.WorstIsKnown, lock)
+		require.Equal(t, skipped, strings.Contains(strings.Join(c.NotTested, " "), "SHOW=all"), lock)
+		if skipped {
+			require.Empty(t, c.Kept)
+		}
+	}
+}
+
+func TestProgramIsToldThatItIsReentrant(t *testing.T) {
+	testlevel.Long(t)
+	t.Parallel()
+	for behaviour, reentrant := range map[string]bool{"correct": true, "refuses its holder": false, "blocks its holder": false} {
+		s := &session{t: t}
+		s.Lock = programWith(t, behaviour)
+		p := startProgram(s)
+		t.Cleanup(p.processes.Close)
+		p.withRedis(p.findReentry)
+		require.Equal(t, reentrant, s.results.Conclude(s.Lock).Reentry() != "", behaviour)
+		require.Empty(t, p.runTrial(trial{method: "TryLock", ttl: firstTTL}).problem, "%s: the next trial", behaviour)
+	}
+}
