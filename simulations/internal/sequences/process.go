@@ -3,6 +3,7 @@ package sequences
 import (
 	"context"
 	"runtime"
+	"slices"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -50,6 +51,15 @@ func (r *run) inject(p *process, f fault, d time.Duration) {
 	}
 }
 
+// errReadOnly is the reply of a primary that has become a replica, to a process that is still connected to it.
+const errReadOnly = errorReply("READONLY You can't write against a read only replica.")
+
+// errorReply is a redis.Error.
+type errorReply string
+
+func (e errorReply) Error() string { return string(e) }
+func (errorReply) RedisError()     {}
+
 // roundTrip takes commands to the server and back, and records them.
 func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, send clienthook.Send) error {
 	callers := new([32]uintptr)
@@ -63,8 +73,13 @@ func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, sen
 	}
 	r.wire.Lock()
 	defer r.wire.Unlock()
-	if r.depart(p, cmds, callers) == loseRequests {
+	switch f := r.depart(p, cmds, callers); {
+	case f == loseRequests, f == delayRequest && r.holdBack(p, cmds, send, callers):
 		return clienthook.Fail(cmds, sim.ErrNoReply)
+	case f == refuseWrites && slices.ContainsFunc(cmds, writes):
+		err := clienthook.Fail(cmds, errReadOnly)
+		r.arrive(p, cmds, err, callers)
+		return err
 	}
 	err := r.server.Carry(cmds, func() error {
 		if sim.WaitsForData(cmds[0].Name()) {

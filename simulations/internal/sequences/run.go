@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/bubble"
 	bubblesync "redislocklab/simulations/bubble/sync"
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
 )
@@ -42,6 +43,7 @@ type run struct {
 	objects      map[string]*lockObject // of the alphabet
 	all          []*lockObject          // these and the witnesses
 	longestLease time.Duration          // that an object has asked for
+	late         []lateRequest          // that have not arrived yet
 	commands     int
 	log          log
 	worst        *violation
@@ -148,7 +150,15 @@ func (r *run) take(s *step) {
 	case s == almostALeasePasses:
 		r.pass(r.lease * 9 / 10)
 	case s == cut:
-		r.cutOff(r.processes[0])
+		r.outage(r.processes[0], s.fault, trace.Event{Kind: trace.CutOff}, trace.Event{Kind: trace.Healed})
+	case s == errorReplies:
+		r.outage(r.processes[0], s.fault,
+			trace.Event{Kind: trace.Stepped, Call: i18n.Mark("Redis refuses its writes")},
+			trace.Event{Kind: trace.Stepped, Call: i18n.Mark("Redis accepts its writes")})
+	case s == lateRenewal:
+		r.delayRenewal(r.objects[firstObject])
+	case s == aYearPasses:
+		r.passYear()
 	case s == newRound:
 		r.finish()
 		r.locked(r.beginRound)
@@ -156,12 +166,17 @@ func (r *run) take(s *step) {
 		r.release(r.objects[s.object], s.fault)
 	default:
 		r.acquire(r.objects[s.object], s)
+		if r.objects[s.object].relies() { // now a late request can do most harm
+			r.deliverLate()
+		}
 	}
 	r.checkHolders()
 }
 
-// finish ends every sequence: the holders work, each success gets one Unlock, and then the lock must become free.
+// finish ends every sequence: a late request arrives, the holders work, each success gets one Unlock, and then the lock
+// must become free.
 func (r *run) finish() {
+	r.deliverLate()
 	if slices.ContainsFunc(r.all, (*lockObject).relies) {
 		r.pass(2 * r.currentLease())
 	}
@@ -174,14 +189,16 @@ func (r *run) finish() {
 	r.checkOrphans()
 }
 
-func (r *run) cutOff(p *process) {
+// outage applies a fault to a process for more than a lease, between two events of the timeline.
+func (r *run) outage(p *process, f fault, begins, ends trace.Event) {
+	begins.Actor, ends.Actor = p.name, p.name
 	r.excuseWatchdogs(p)
-	r.locked(func() { r.record(nil, trace.Event{Kind: trace.CutOff, Actor: p.name}) })
+	r.locked(func() { r.record(nil, begins) })
 	d := r.currentLease() * 6 / 5
-	r.inject(p, loseRequests, d)
+	r.inject(p, f, d)
 	r.pass(d)
 	r.inject(p, noFault, 0)
-	r.locked(func() { r.record(nil, trace.Event{Kind: trace.Healed, Actor: p.name}) })
+	r.locked(func() { r.record(nil, ends) })
 	r.pass(r.currentLease() / 2) // a watchdog can notice its loss
 }
 

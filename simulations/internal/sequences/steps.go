@@ -47,6 +47,8 @@ const (
 	noFault      fault = iota
 	loseRequests       // all of them
 	loseReply          // the first
+	delayRequest       // the first that writes: see lateRequest
+	refuseWrites       // with an error reply
 )
 
 // topics is the set of what a step adds to the plain use of one object. See maxUnusual.
@@ -62,6 +64,7 @@ const (
 	twoNames
 	twoProcesses
 	faulty
+	idle
 )
 
 // These steps need more than their fields say.
@@ -72,6 +75,9 @@ var (
 	twoLeasesPass      = &step{"wait", "", noCall, noFault, plain}
 	almostALeasePasses = &step{"almost", "", noCall, noFault, lateInLease}
 	cut                = &step{"cut", "", noCall, loseRequests, faulty} // A cannot reach Redis for more than a lease
+	errorReplies       = &step{"errors", "", noCall, refuseWrites, faulty}
+	lateRenewal        = &step{"renewal-late", "", noCall, delayRequest, faulty}
+	aYearPasses        = &step{"year", "", noCall, noFault, idle}
 
 	// newRound ends a sequence, and begins another one in the same processes, with new objects and names.
 	newRound = &step{name: "new"}
@@ -99,6 +105,10 @@ var alphabet = []*step{
 	{"a1.lock-lost", firstObject, waitingLock, loseRequests, faulty | waiting},
 	{"a1.unlock-lost", firstObject, unlock, loseRequests, faulty},
 	{"a1.unlock-noreply", firstObject, unlock, loseReply, faulty},
+	{"a1.unlock-late", firstObject, unlock, delayRequest, faulty},
+	lateRenewal,
+	errorReplies,
+	aYearPasses,
 }
 
 // sequence is a list of steps. Each run adds the same end to it: see run.finish.
@@ -161,6 +171,12 @@ func (s *step) describe() string {
 		return i18n.Text("almost a lease passes")
 	case s == cut:
 		return i18n.Text("A is cut off for more than a lease")
+	case s == errorReplies:
+		return i18n.Text("A gets error replies for more than a lease")
+	case s == lateRenewal:
+		return i18n.Text("a renewal of A is delayed")
+	case s == aYearPasses:
+		return i18n.Text("a year passes")
 	case s == newRound:
 		return i18n.Text("new lock objects, with new names")
 	case s == lockLate:
@@ -171,6 +187,8 @@ func (s *step) describe() string {
 		return i18n.Sprintf("%s (requests lost)", call)
 	case s.fault == loseReply:
 		return i18n.Sprintf("%s (reply lost)", call)
+	case s.fault == delayRequest:
+		return i18n.Sprintf("%s (request delayed)", call)
 	}
 	return call
 }
@@ -214,7 +232,7 @@ func (r *run) withinBounds(next *step) bool {
 		}
 		all |= s.topics
 	}
-	faultInAcquisition := next.fault != noFault && next.method != unlock && next != cut
+	faultInAcquisition := next.fault != noFault && next.method != unlock && next.method != noCall
 	switch {
 	case len(steps) > r.bounds.Length || faults > r.bounds.Faults:
 		return false
@@ -249,6 +267,7 @@ func (r *run) addsSomething(s *step) bool {
 	a, b, o := r.objects[firstObject], r.objects[rivalObject], r.objects[s.object]
 	last := len(r.steps)+1 == r.bounds.Length
 	afterPause := len(r.steps) > 0 && r.steps[len(r.steps)-1].method == noCall
+	afterYear := afterPause && r.steps[len(r.steps)-1] == aYearPasses
 	switch {
 	case s == twoLeasesPass: // every run ends with that
 		return len(r.steps) > 0 && !afterPause && !last
@@ -256,8 +275,16 @@ func (r *run) addsSomething(s *step) bool {
 		return a.name.owner != nil && !afterPause && !last
 	case s == cut:
 		return a.used && !afterPause && r.conventions.watches()
+	case s == errorReplies:
+		return a.relies() && a.renews && !afterPause
+	case s == lateRenewal:
+		return a.relies() && a.renews && !afterPause && !last
+	case s == aYearPasses:
+		return a.entered+b.entered > 0 && !slices.ContainsFunc(r.all, (*lockObject).relies) && !last
 	case s == lockLate:
 		return b.relies()
+	case s.object == rivalObject && s.method == tryLock && afterYear: // no witness has asked for a fencing token
+		return true
 	case s.object == rivalObject && s.method == unlock: // A does not notice that, unless it calls again
 		return b.unpaired > 0 && !last
 	case s.object == rivalObject: // the rules ask a witness if the lock may be free
@@ -270,6 +297,8 @@ func (r *run) addsSomething(s *step) bool {
 		return a.used && o.unpaired == 0
 	case s.object == secondObject:
 		return a.used
+	case s.fault == delayRequest:
+		return a.unpaired > 0 && !last
 	case s.method == unlock && s.fault != noFault:
 		return a.unpaired > 0
 	}

@@ -47,7 +47,7 @@ func (r *roundTrip) delayRequest(ctx context.Context) bool {
 	late := &roundTrip{process: p, server: r.server, callers: r.callers}
 	for _, cmd := range r.cmds {
 		p.rt.Labels.Register(p, cmd)
-		late.cmds = append(late.cmds, copyCommand(cmd))
+		late.cmds = append(late.cmds, CopyCommand(cmd))
 	}
 	p.rt.late = append(p.rt.late, late)
 
@@ -80,8 +80,8 @@ func (r *roundTrip) needsScriptText(ctx context.Context) bool {
 	return err == nil && !exists.Val()[0]
 }
 
-// copyCommand returns a command that the code under test cannot change or read.
-func copyCommand(cmd redis.Cmder) redis.Cmder {
+// CopyCommand returns a command that the code under test cannot change or read.
+func CopyCommand(cmd redis.Cmder) redis.Cmder {
 	args := slices.Clone(cmd.Args())
 	for i, arg := range args {
 		if data, ok := arg.([]byte); ok {

@@ -1,0 +1,44 @@
+package sequences
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"redislocklab/simulations/internal/frames"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/stacktrace"
+	"redislocklab/simulations/trace"
+)
+
+const year = 365 * 24 * time.Hour
+
+// passYear lets every key with a TTL expire, after each success has had its Unlock. The clock of the timeline leaves the
+// year out, so that it fits into its column.
+func (r *run) passYear() {
+	r.finish()
+	r.pass(3 * r.longestLease) // a lock that is at rest sends nothing in this time
+	if r.over {
+		return
+	}
+	if r.isActive() { // its timers would fire millions of times
+		r.server.JumpClock(year)
+	} else {
+		time.Sleep(year)
+		r.locked(func() { r.began = r.began.Add(year) })
+	}
+	r.settle()
+	r.locked(func() { r.record(nil, trace.Event{Kind: trace.Stepped, Call: i18n.Mark("a year passes")}) })
+}
+
+// isActive reports whether the lock still sends commands, or has a goroutine or a subscription.
+func (r *run) isActive() bool {
+	if slices.ContainsFunc(r.processes, func(p *process) bool { return time.Since(p.lastSent) < 2*r.longestLease }) {
+		return true
+	}
+	current := stacktrace.CurrentBubble()
+	return slices.ContainsFunc(stacktrace.Parse(stacktrace.Dump()), func(g stacktrace.Goroutine) bool {
+		_, inLock := frames.InLock(append(g.Frames, g.CreatedBy))
+		return g.Bubble == current && (inLock || strings.Contains(g.Text, frames.ClientLibrary+"v9.(*channel)"))
+	})
+}
