@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
@@ -105,6 +106,12 @@ func TestScenarioInOneProcessSharesThePackage(t *testing.T) {
 		scenario.OneProcess = oneProcess
 		simulations.Play(t, scenario, flawedSubject("token of the process")).Require(t, want, judge.OwnerOnly)
 	}
+}
+
+func TestStage5IsAboutALateRenewal(t *testing.T) {
+	run := trace.Trace{{Kind: trace.ArrivedLate}, {Conflict: trace.Conflict{Kind: trace.NotReleased}}}
+	violation := Finding{Sequences: true, Verdict: verdict.Broken, Invariant: judge.NoOrphan, Run: &verdict.Report{Trace: run}}
+	require.Equal(t, "5", Conclusion{Judged: Judged{Renews: []string{"TryLock"}}}.Solution(violation))
 }
 
 // Stage 5 is about renewal, which this lock does not need.

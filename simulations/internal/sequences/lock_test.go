@@ -32,6 +32,8 @@ const (
 	hiddenKey            // the judge does not know its key
 	pollsQuickly         // so that the run slows its commands down
 	keepsRecords         // it sends more commands after it has set the key
+	ticks                // it keeps a goroutine with a ticker
+	fenceFromClock       // a fencing counter that has expired begins at the time
 
 	// These are bugs.
 	trustsHeldFlag
@@ -52,6 +54,11 @@ const (
 	secondUnlockPanics
 	secondUnlockHangs
 	ignoresTimeLimit
+	tokenOfObject
+	renewalCreatesKey
+	errorCountsAsRenewal
+	fenceExpires
+	fenceOfTheDay
 )
 
 // variables are those of the lock's package in one process.
@@ -67,6 +74,9 @@ func subjectWith(traits ...trait) locks.Subject {
 		shared := &variables{token: rand.Text()}
 		return locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
 			l := &testLock{traits: traits, shared: shared, client: client, key: "lock:{" + name + "}", stop: func() {}}
+			if l.has(ticks) {
+				go l.tick()
+			}
 			switch {
 			case l.has(hiddenKey):
 				l.key = "hidden:" + name
@@ -111,6 +121,7 @@ const ifOurs = `if redis.call("GET", KEYS[1]) == ARGV[1] then return `
 var (
 	release = redis.NewScript(ifOurs + `redis.call("DEL", KEYS[1]) end return 0`)
 	renew   = redis.NewScript(ifOurs + `redis.call("PEXPIRE", KEYS[1], ARGV[2]) end return 0`)
+	revive  = redis.NewScript(`redis.call("SET", KEYS[1], ARGV[1], "NX") ` + ifOurs + `redis.call("PEXPIRE", KEYS[1], ARGV[2]) end return 0`)
 
 	errRefused = errors.New("refused")
 )
@@ -189,6 +200,8 @@ func (l *testLock) set(ctx context.Context, lease time.Duration) (bool, error) {
 	switch {
 	case l.has(tokenOfProcess):
 		token = l.shared.token
+	case l.has(tokenOfObject) && l.token != "":
+		token = l.token
 	case l.has(refusalForgetsToken):
 		l.token = token
 	case l.has(keepsOldLease) && l.holds == 0 && l.token != "" && l.client.Get(ctx, l.key).Val() == l.token:
@@ -199,12 +212,30 @@ func (l *testLock) set(ctx context.Context, lease time.Duration) (bool, error) {
 		l.token = token
 	}
 	if ok && l.has(fences) && (l.fence == 0 || !l.has(cachesFence)) {
-		l.fence, err = l.client.Incr(ctx, l.key+":fence").Result()
+		l.fence, err = l.nextFence(ctx)
 	}
 	for i := 0; ok && l.has(keepsRecords) && i < 4; i++ {
 		l.client.Incr(ctx, l.key+":uses")
 	}
 	return ok && err == nil, err
+}
+
+func (l *testLock) nextFence(ctx context.Context) (int64, error) {
+	counter := l.key + ":fence"
+	switch {
+	case l.has(fenceOfTheDay):
+		counter += time.Now().Format(time.DateOnly)
+	case l.has(fenceFromClock):
+		l.client.SetNX(ctx, counter, time.Now().UnixMilli(), time.Hour)
+	case l.has(fenceExpires):
+		l.client.SetNX(ctx, counter, 0, 300*24*time.Hour)
+	}
+	return l.client.Incr(ctx, counter).Result()
+}
+
+func (l *testLock) tick() {
+	for range time.Tick(time.Second) {
+	}
 }
 
 // begin starts what belongs to an acquisition.
@@ -223,20 +254,33 @@ func (l *testLock) begin(ctx context.Context, ttl time.Duration) {
 		l.alive, l.stop = context.WithCancel(ctx)
 		l.shared.stop = l.stop
 		if !l.stale && l.shared.leaked < 3 {
-			go l.keep(l.alive, l.token, ttl, l.period)
+			go l.keep(l.alive, l.stop, l.token, ttl, l.period)
 		}
 	default:
 		l.alive, l.stop = context.WithTimeout(ctx, ttl)
 	}
 }
 
-func (l *testLock) keep(alive context.Context, token string, ttl, period time.Duration) {
+func (l *testLock) keep(alive context.Context, stop context.CancelFunc, token string, ttl, period time.Duration) {
+	script := renew
+	if l.has(renewalCreatesKey) {
+		script = revive
+	}
+	if !l.has(tells) {
+		stop = func() {} // it goes on after a loss
+	}
+	expiry := time.AfterFunc(ttl, stop)
+	defer expiry.Stop()
 	for {
 		select {
 		case <-alive.Done():
 			return
 		case <-time.After(period):
-			renew.Run(alive, l.client, []string{l.key}, token, ttl.Milliseconds())
+			renewed, err := script.Run(alive, l.client, []string{l.key}, token, ttl.Milliseconds()).Bool()
+			_, isReply := errors.AsType[redis.Error](err)
+			if renewed || isReply && l.has(errorCountsAsRenewal) {
+				expiry.Reset(ttl)
+			}
 		}
 	}
 }

@@ -166,11 +166,11 @@ func (r *run) take(s *step) {
 		r.release(r.objects[s.object], s.fault)
 	default:
 		r.acquire(r.objects[s.object], s)
-		if r.objects[s.object].relies() { // now a late request can do most harm
-			r.deliverLate()
-		}
 	}
 	r.checkHolders()
+	if s.fault != delayRequest {
+		r.deliverLate()
+	}
 }
 
 // finish ends every sequence: a late request arrives, the holders work, each success gets one Unlock, and then the lock

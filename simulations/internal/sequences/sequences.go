@@ -3,8 +3,8 @@
 //
 // Start with Explore in this file. steps.go has the steps, and says which of them can follow a sequence.
 // conventions.go learns what the lock offers in its plainest use, and rules.go demands the same in every other use.
-// run.go executes one sequence, with the calls of object.go and the connections of process.go. record.go makes its
-// trace, and outcome.go its result.
+// run.go executes one sequence, with the calls of object.go and the connections of process.go; late.go holds
+// requests back, and idle.go lets a year pass. record.go makes the trace of a run, and outcome.go its result.
 //
 // # Steps
 //
@@ -17,16 +17,21 @@
 //	lock-late     It waits in Lock until b1 releases the lock, after almost a lease.
 //	-lost         All requests of the call are lost, as in a1.try-lost.
 //	-noreply      The first reply of the call is lost, as in a1.unlock-noreply.
+//	unlock-late   The first write of Unlock times out, and arrives after the next step.
+//	renewal-late  The same happens to the next renewal of process A.
 //	almost, wait  Almost a lease passes, or two leases pass.
 //	cut           Process A cannot reach Redis for more than a lease.
+//	errors        Redis answers the writes and scripts of A with READONLY for more than a lease.
+//	year          A year passes while no object holds the lock.
 //	new           The same processes continue with new objects and names.
 //
 // # Rules
 //
 // Two callers never rely on the lock at once, a free lock is granted, and Unlock frees it. A success promises a whole
 // lease, so a retry that finds its own token after a lost reply must extend the key. A caller may repeat a failed Unlock,
-// but need not, so a watchdog must not keep the lock after one. A lock may be reentrant without extending its lease,
-// allow only one use of an object, or end its watchdog with the context.
+// but need not, so a watchdog must not keep the lock after one. A late release must not delete a later
+// acquisition, so each one needs its own owner token. A late renewal must not bring a released lock back. A lock may be
+// reentrant without extending its lease, allow only one use of an object, or end its watchdog with the context.
 //
 // # Limits
 //
@@ -36,6 +41,12 @@
 //
 // A holder never asks again with another TTL. So a reentrant lock passes even if an inner call with a shorter TTL cuts
 // the outer lease short.
+//
+// Only one call overtakes a late request. So a lock with a watchdog can pass although it uses its owner token again, if
+// its old key refuses that call. A transaction is never late, only lost.
+//
+// The year does not move the clock of a program. Nor does it move that of a lock that keeps a goroutine or a subscription
+// while it is idle: then only the keys expire.
 package sequences
 
 import (

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -22,11 +23,13 @@ var whole = flag.Bool("whole", false, "try the correct locks within the default 
 
 func upTo(length int) sequences.Bounds { return sequences.Bounds{Length: length, Faults: 1} }
 
+const faultySteps = `cut|lost|noreply|unlock-late|renewal-late|errors`
+
 // smallestFor returns the cheapest bounds that include these steps.
 func smallestFor(steps string) sequences.Bounds {
 	return sequences.Bounds{
 		Length:    strings.Count(steps, ",") + 1,
-		Faults:    len(regexp.MustCompile(`cut|lost|noreply`).FindAllString(steps, -1)),
+		Faults:    len(regexp.MustCompile(faultySteps).FindAllString(steps, -1)),
 		OneObject: !regexp.MustCompile(`a2|a3`).MatchString(steps),
 	}
 }
@@ -59,6 +62,13 @@ func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
 		"old lease":            {[]trait{tells, keepsOldLease}, "a1.try-noreply,a1.try-long", judge.Told, trace.LossNotReported},
 		"token of process":     {[]trait{tokenOfProcess}, "a1.try,wait,a2.try,a1.unlock", judge.OwnerOnly, trace.KeyDeleted},
 		"cached fence":         {[]trait{fences, cachesFence}, "a1.try,a1.unlock,b1.try,a1.lock-late", judge.Fenced, trace.StaleWrite},
+		"late release":         {[]trait{tokenOfObject}, "a1.try,wait,a1.unlock-late,a1.try", judge.Exclusion, trace.Overlap},
+		"the same, repeated":   {[]trait{insists, tokenOfObject}, "a1.try,a1.unlock-late,a1.try", judge.Exclusion, trace.Overlap},
+		"late renewal":         {[]trait{watchdog, renewalCreatesKey}, "a1.try,renewal-late,a1.unlock", judge.NoOrphan, trace.NotReleased},
+		"late renewal, hidden": {[]trait{watchdog, renewalCreatesKey, hiddenKey}, "a1.try,renewal-late,a1.unlock", judge.NoOrphan, trace.NotReleased},
+		"error reply":          {[]trait{watchdog, tells, errorCountsAsRenewal}, "a1.try,errors", judge.Told, trace.LossNotReported},
+		"counter expires":      {[]trait{fences, fenceExpires}, "a1.try,a1.unlock,year,b1.try", judge.Fenced, trace.StaleWrite},
+		"counter of the day":   {[]trait{fences, fenceOfTheDay}, "a1.try,a1.unlock,year,b1.try", judge.Fenced, trace.StaleWrite},
 		"failed Unlock":        {[]trait{watchdog, stopsAfterRelease}, "a1.try,a1.unlock-lost", judge.NoOrphan, trace.NeverExpires},
 		"busy after a loss":    {[]trait{staysBusyAfterLoss}, "a1.try,wait,a1.unlock,a1.try", judge.Sound, ""},
 		"panic":                {[]trait{secondUnlockPanics}, "a1.try,a1.unlock,a1.unlock", judge.Sound, ""},
@@ -100,6 +110,7 @@ func TestCorrectLocksAreNotAccused(t *testing.T) {
 		"releases by itself":          {endsWithCall, undoesAttempts},
 		"blocks like a mutex":         {likeMutex},
 		"pauses, insists, and fences": {watchdog, pausesAfterErr, insists, fences},
+		"renews and tells":            {watchdog, tells},
 		"hidden key":                  {hiddenKey, reentrant},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -114,6 +125,35 @@ func TestCorrectLocksAreNotAccused(t *testing.T) {
 			require.Equal(t, verdict.Holds, found.Verdict, "%s\n%s", found.Schedule, found.Report)
 			require.Equal(t, bounds.Length, found.Length)
 		})
+	}
+}
+
+func TestAYearPassesForEveryKindOfLock(t *testing.T) {
+	for name, test := range map[string]struct {
+		traits []trait
+		want   verdict.Verdict
+	}{
+		"counter from the clock": {[]trait{fences, fenceFromClock}, verdict.Holds},
+		"still held":             {[]trait{fences, watchdog}, verdict.Holds},
+		"ticker":                 {[]trait{fences, ticks, fenceFromClock}, verdict.Holds},
+		"ticker, and a bug":      {[]trait{fences, ticks, fenceExpires}, verdict.Broken},
+	} {
+		found, err := sequences.Replay(t, subjectWith(test.traits...), upTo(3), "Seq:a1.try,year,b1.try")
+		require.NoError(t, err)
+		require.Equal(t, test.want, found.Verdict, "%s\n%s", name, found)
+		require.Less(t, found.Trace[len(found.Trace)-1].At, time.Hour, name)
+	}
+}
+
+// The witness that ends a timeline explains nothing, so the lines are those of the process that has lost or left its lock.
+func TestAViolationNamesLinesOfTheLock(t *testing.T) {
+	for schedule, traits := range map[string][]trait{
+		"Seq:a1.try,wait,a1.unlock-late,a1.try": {tokenOfObject},
+		"Seq:a1.try,a1.unlock-lost":             {watchdog, stopsAfterRelease},
+	} {
+		found, err := sequences.Replay(t, subjectWith(traits...), upTo(4), schedule)
+		require.NoError(t, err)
+		require.Regexp(t, `A sent .* at lock_test.go:\d+, and .* at lock_test.go:\d+`, found.String())
 	}
 }
 
@@ -181,7 +221,7 @@ func TestBoundsLimitTheSteps(t *testing.T) {
 	})
 	require.Len(t, tried, found.Schedules)
 	require.Contains(t, tried, "Seq:b1.try,a1.lock,a1.unlock")
-	require.NotRegexp(t, `a2|a3|new|cut|lost|noreply`, strings.Join(tried, " "))
+	require.NotRegexp(t, `a2|a3|new|`+faultySteps, strings.Join(tried, " "))
 	require.IsNonDecreasing(t, lengths(tried))
 }
 

@@ -268,7 +268,10 @@ func (r *run) addsSomething(s *step) bool {
 	last := len(r.steps)+1 == r.bounds.Length
 	afterPause := len(r.steps) > 0 && r.steps[len(r.steps)-1].method == noCall
 	afterYear := afterPause && r.steps[len(r.steps)-1] == aYearPasses
+	afterDelay := len(r.steps) > 0 && r.steps[len(r.steps)-1].fault == delayRequest
 	switch {
+	case afterDelay && s.method == noCall: // a late request matters to the call that overtakes it
+		return false
 	case s == twoLeasesPass: // every run ends with that
 		return len(r.steps) > 0 && !afterPause && !last
 	case s == almostALeasePasses:

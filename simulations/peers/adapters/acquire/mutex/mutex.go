@@ -25,15 +25,20 @@ type Mutex struct {
 }
 
 func New(client redis.UniversalClient, name string, lease time.Duration) *Mutex {
-	return &Mutex{client, "mutex:" + name, rand.Text(), lease}
+	return &Mutex{client: client, key: "mutex:" + name, lease: lease}
 }
 
 func (m *Mutex) Acquire(ctx context.Context) error {
-	taken, err := m.client.SetNX(ctx, m.key, m.token, m.lease).Result()
-	if err == nil && !taken {
+	token := rand.Text() // a late release of an earlier acquisition must not match it
+	taken, err := m.client.SetNX(ctx, m.key, token, m.lease).Result()
+	if err != nil {
+		return err
+	}
+	if !taken {
 		return ErrTaken
 	}
-	return err
+	m.token = token
+	return nil
 }
 
 func (m *Mutex) Release(ctx context.Context) error {
