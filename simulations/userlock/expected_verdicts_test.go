@@ -32,6 +32,7 @@ var expectedVerdicts = []struct {
 	short bool // judge the lock at every level, and not only at the long one
 }{
 	{folder: "lua", faults: 1, length: 2, verdict: verdict.Holds, short: true},
+	{folder: "lua", faults: 1, length: 4, verdict: verdict.Holds},
 	{folder: "lua", promises: []judge.Invariant{judge.NoOrphan, judge.OwnerOnly}, faults: 1, verdict: verdict.Holds},
 	{folder: "plain_delete", promises: only(judge.OwnerOnly), verdict: verdict.Broken, conflict: trace.KeyDeleted, short: true},
 

@@ -42,8 +42,9 @@
 // A holder never asks again with another TTL. So a reentrant lock passes even if an inner call with a shorter TTL cuts
 // the outer lease short.
 //
-// Only one call overtakes a late request. So a lock with a watchdog can pass although it uses its owner token again, if
-// its old key refuses that call. A transaction is never late, only lost.
+// Only one call overtakes a late request. So a lock that uses its owner token again can pass if that call cannot acquire
+// it: because a watchdog has kept the old key, or because the lock demands another Unlock first. A transaction is never
+// late, only lost.
 //
 // The year does not move the clock of a program. Nor does it move that of a lock that keeps a goroutine or a subscription
 // while it is idle: then only the keys expire.

@@ -24,16 +24,21 @@ return 1`)
 type Lock struct {
 	rdb        redis.UniversalClient
 	key, token string
+	spent      bool // a release with this token may still be on its way
 }
 
 func New(client redis.UniversalClient, name string) *Lock {
-	return &Lock{client, "mutex:" + name, rand.Text()}
+	return &Lock{rdb: client, key: "mutex:" + name, token: rand.Text()}
 }
 
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	if l.spent {
+		l.token, l.spent = rand.Text(), false
+	}
 	return acquire.Run(ctx, l.rdb, []string{l.key}, l.token, ttl.Milliseconds()).Bool()
 }
 
 func (l *Lock) Unlock(ctx context.Context) error {
+	l.spent = true
 	return release.Run(ctx, l.rdb, []string{l.key}, l.token).Err()
 }
