@@ -11,7 +11,10 @@ import (
 	"redislocklab/simulations/trace"
 )
 
-const year = 365 * 24 * time.Hour
+const (
+	year         = 365 * 24 * time.Hour
+	minTimestamp = 1_000_000_000 // in any unit since 1970
+)
 
 // passYear lets every key with a TTL expire, after each success has had its Unlock. The clock of the timeline leaves the
 // year out, so that it fits into its column.
@@ -28,6 +31,11 @@ func (r *run) passYear() {
 		r.locked(func() { r.began = r.began.Add(year) })
 	}
 	r.settle()
+	for _, n := range r.names {
+		if r.bounds.OwnClock && n.fence >= minTimestamp { // the token may come from a clock that has not moved
+			n.fencedBy = nil
+		}
+	}
 	r.locked(func() { r.record(nil, trace.Event{Kind: trace.Stepped, Call: i18n.Mark("a year passes")}) })
 }
 

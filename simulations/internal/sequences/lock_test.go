@@ -59,6 +59,7 @@ const (
 	errorCountsAsRenewal
 	fenceExpires
 	fenceOfTheDay
+	fenceFromStoppedClock // correct in a program, whose clock is not the simulated one
 )
 
 // variables are those of the lock's package in one process.
@@ -227,6 +228,8 @@ func (l *testLock) nextFence(ctx context.Context) (int64, error) {
 		counter += time.Now().Format(time.DateOnly)
 	case l.has(fenceFromClock):
 		l.client.SetNX(ctx, counter, time.Now().UnixMilli(), time.Hour)
+	case l.has(fenceFromStoppedClock):
+		l.client.SetNX(ctx, counter, 1_800_000_000, time.Hour)
 	case l.has(fenceExpires):
 		l.client.SetNX(ctx, counter, 0, 300*24*time.Hour)
 	}

@@ -46,8 +46,8 @@
 // it: because a watchdog has kept the old key, or because the lock demands another Unlock first. A transaction is never
 // late, only lost.
 //
-// The year does not move the clock of a program. Nor does it move that of a lock that keeps a goroutine or a subscription
-// while it is idle: then only the keys expire.
+// The year does not move the clock of a program, whose fencing token may therefore repeat if it looks like a timestamp. If
+// a lock keeps a goroutine or a subscription while it is idle, no clock moves, and only the keys expire.
 package sequences
 
 import (

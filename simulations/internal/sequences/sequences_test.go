@@ -145,6 +145,15 @@ func TestAYearPassesForEveryKindOfLock(t *testing.T) {
 	}
 }
 
+func TestTheYearDoesNotMoveTheClockOfAProgram(t *testing.T) {
+	bounds := sequences.Bounds{Length: 3, OwnClock: true}
+	for counter, want := range map[trait]verdict.Verdict{fenceFromStoppedClock: verdict.Holds, fenceExpires: verdict.Broken} {
+		found, err := sequences.Replay(t, subjectWith(fences, counter), bounds, "Seq:a1.try,year,b1.try")
+		require.NoError(t, err)
+		found.Require(t, want, judge.Fenced)
+	}
+}
+
 // The witness that ends a timeline explains nothing, so the lines are those of the process that has lost or left its lock.
 func TestAViolationNamesLinesOfTheLock(t *testing.T) {
 	for schedule, traits := range map[string][]trait{
