@@ -28,7 +28,7 @@ const (
 	fittingLimit  = "locktest.Preemptions(%d) fits into it and passes; to try more, raise locktest.MaxSteps"
 	fewerFaults   = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
 	fewerExpiries = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
-	twoProcesses  = "most bugs need only two processes, which take far less work than %d"
+	twoProcesses  = "try two processes instead of %d: most bugs need no more, and that is far less work"
 	smallerTest   = "raise locktest.MaxSteps, or use fewer processes or steps"
 	progressLine  = "... %s is still running: %s runs, %d%% of the work limit"
 )

@@ -26,7 +26,7 @@
 //	d, d2  They are paused until the next deadline of a context, or the one after that.
 //	p, p2  Like t, but processes that wake up meanwhile go on. The deadlines are numbered after the TTLs.
 //	w      They are paused, or stay paused, until another process wakes up.
-//	e      They are paused, or stay paused, for the whole length of [MaxPause].
+//	e      They are paused, or stay paused, for the whole length of [MaxPause], which a replay needs, too.
 //	f, f2  In a failover, Redis loses the last write, or the last two.
 //	x      A late request or a late Call takes effect.
 //
@@ -58,9 +58,9 @@
 // With MaxPause, a pause can also have that whole length, which counts as a preemption.
 //
 // A pause can also end whenever another process wakes up, for up to 200 wake-ups. A process polls if it repeats a command,
-// gets the same reply, and changes nothing. Pauses, faults and other orders are tried at its first two attempts and its
-// last one, and again after anything has changed. A Step or a Call may change anything, so it counts as a poll only after
-// the tenth wake-up in a pause. A pass says if polls were skipped.
+// gets the same reply, and changes nothing in Redis. Pauses, faults and other orders are tried at its first two attempts
+// and its last one, and again after anything has changed. So a pause does not end at the polls in between. A Step or a
+// Call may change anything, so it counts as a poll only after the tenth wake-up in a pause. A pass says if polls were skipped.
 //
 // Keys that your test creates, but your code never uses, do not slow the search. After KEYS, SCAN, DBSIZE, RANDOMKEY or
 // SORT, all keys count as used.

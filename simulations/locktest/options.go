@@ -28,8 +28,8 @@ func defaultSettings() settings {
 func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.Delays = n, n }} }
 
 // MaxPause sets how long a process can be paused at one step. MaxPause(time.Second) means that processes are slow, but
-// that no lease of ten seconds ends. A pause of the whole length d is tried, too, for code that reads the clock.
-// Without MaxPause, a pause is shorter than a second, or outlasts a TTL or a deadline.
+// that no lease of ten seconds ends. A pause of the whole length d is tried, too, for code that reads the clock;
+// it needs an expiry and a preemption. Without MaxPause, a pause is shorter than a second, or outlasts a TTL or a deadline.
 func MaxPause(d time.Duration) Option {
 	return Option{func(s *settings) { s.MaxPause, s.WholePause = d, true }}
 }

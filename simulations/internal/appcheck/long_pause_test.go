@@ -159,3 +159,24 @@ func TestPauseCanHaveItsWholeLength(t *testing.T) {
 		require.Empty(t, failure(func(waited time.Duration) bool { return waited > longest }), name)
 	}
 }
+
+// After a whole pause, both the ticker and the timeout of a waiter are ready.
+func TestSelectAfterAWholePause(t *testing.T) {
+	testlevel.Normal(t)
+	bounds := pausesUpTo(time.Second)
+	bounds.WholePause = true
+	result := explore(t, lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
+		wait, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
+		defer cancel()
+		for tick := time.Tick(100 * time.Millisecond); !client.SetNX(ctx, "lock", 1, ttl).Val(); {
+			select {
+			case <-wait.Done():
+				return
+			case <-tick:
+			}
+		}
+		sell(ctx, client, db)
+		client.Del(ctx, "lock")
+	}), bounds)
+	require.Empty(t, result.Failure)
+}

@@ -63,7 +63,7 @@ func (e *exploration) findMapOrder(x *execution) error {
 		}
 		e.result.MapOrder = reorderedLine(visits, again.visits())
 		if e.result.MapOrder != "" {
-			break
+			return e.checkOwnDraws(x.history.steps) // rand.Shuffle looks the same
 		}
 	}
 	return nil

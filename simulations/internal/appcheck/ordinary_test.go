@@ -76,13 +76,15 @@ func TestDrawsOfANeighbourFixNoSeed(t *testing.T) {
 	}
 }
 
-// Only the fixed seed gives this delay, so the replay has to use it, too.
-func TestScheduleWithJitterReplays(t *testing.T) {
+// Released versions print this schedule, and their seed gives this delay.
+func TestSavedScheduleWithJitterReplays(t *testing.T) {
 	program := pausedHolder(0, func(ctx context.Context, _ *redis.Client) {
 		time.Sleep(time.Duration(1+rand.Intn(500)) * time.Millisecond)
 		Step(ctx, "wake up")
-	}, func(waited time.Duration) bool { return waited == 82*time.Millisecond })
-	require.Equal(t, "ABwA", explore(t, program, within(1, 0)).Schedule)
+	}, func(waited time.Duration) bool { return waited == 388*time.Millisecond })
+	result, err := Replay(t, program, within(1, 0), "ABwA")
+	require.NoError(t, err)
+	require.NotEmpty(t, result.Failure)
 }
 
 func TestFailureThatTheFixedSeedLacksIsReported(t *testing.T) {
@@ -100,6 +102,21 @@ func TestFailureThatTheFixedSeedLacksIsReported(t *testing.T) {
 		}
 	}
 	t.Fatal("no exploration has reported the failure")
+}
+
+func TestEveryUseOfRandomNumbersGetsTheSeed(t *testing.T) {
+	for name, main := range map[string]function{
+		"a value": func(ctx context.Context, client *redis.Client) { client.Set(ctx, "seat", rand.Intn(1e6), 0) },
+		"an order": func(ctx context.Context, client *redis.Client) {
+			for _, i := range rand.Perm(3) {
+				client.Incr(ctx, fmt.Sprint("n", i))
+			}
+		},
+	} {
+		result := explore(t, processes(main), within(0, 0))
+		require.True(t, result.Seeded, name)
+		require.Empty(t, result.MapOrder, name)
+	}
 }
 
 func TestJitterWithoutASeed(t *testing.T) {

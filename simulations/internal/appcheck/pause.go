@@ -77,6 +77,9 @@ func (ps *pauser) offer(step string, preemptions int) []search.Choice {
 		return nil
 	}
 	c := choice(step, expiryCost)
+	if step == schedule.WholePause { // a shorter pause shows better what a failure needs
+		c.Faults++
+	}
 	c.Deferred = int32(preemptions)
 	return []search.Choice{c}
 }

@@ -70,10 +70,11 @@ func TestFirstPollsAndLastPollKeepTheirChoices(t *testing.T) {
 	}
 }
 
-// The replies repeat, but the commands write, or their effect is unknown. The processes first meet in a late round.
-func TestRepeatedWorkIsNoPoll(t *testing.T) {
+// The replies repeat, but the processes first meet in a late round.
+func TestPeriodicWorkMeetsInEveryOrder(t *testing.T) {
 	for name, step := range map[string]function{
-		"command": func(ctx context.Context, c *redis.Client) {
+		"read": func(ctx context.Context, c *redis.Client) { c.Get(ctx, "enabled") },
+		"write": func(ctx context.Context, c *redis.Client) {
 			c.Set(ctx, "at", time.Now().String()+processOf(ctx).Name, 0)
 		},
 		"Step": func(ctx context.Context, _ *redis.Client) { Step(ctx, "work") },
@@ -97,4 +98,41 @@ func TestRepeatedWorkIsNoPoll(t *testing.T) {
 		}, within(0, 0))
 		require.NotEmpty(t, result.Failure, name)
 	}
+}
+
+// The waiter reads the stock before each attempt, and no pause lasts until its next poll.
+func TestPauseCanEndBetweenTheCommandsOfAPoll(t *testing.T) {
+	testlevel.Normal(t)
+	result := explore(t, func(run *Run) {
+		run.Redis().MSet(context.Background(), "stock", 1, "lock", "A")
+		processes(func(ctx context.Context, client *redis.Client) {
+			time.Sleep(5500 * time.Millisecond)
+			client.Set(ctx, "stock", 0, 0)
+			client.Del(ctx, "lock")
+		}, func(ctx context.Context, client *redis.Client) {
+			left := client.Get(ctx, "stock").Val()
+			for !client.SetNX(ctx, "lock", "B", 0).Val() {
+				time.Sleep(2 * time.Second)
+				left = client.Get(ctx, "stock").Val()
+			}
+			if left == "1" {
+				run.Fail("oversold")
+			}
+		})(run)
+	}, pausesUpTo(time.Second))
+	require.NotEmpty(t, result.Failure)
+}
+
+func TestScriptWithOtherKeysIsNoPoll(t *testing.T) {
+	result := explore(t, func(run *Run) {
+		processes(func(ctx context.Context, client *redis.Client) {
+			for _, key := range []string{"a", "b", "c", "d", "e", "f"} {
+				if client.Eval(ctx, `return redis.call("exists", KEYS[1])`, []string{key}).Err() != nil && key == "d" {
+					run.Fail("unhandled error")
+				}
+				time.Sleep(pollDelay)
+			}
+		})(run)
+	}, within(0, faults.KindLostRequest))
+	require.NotEmpty(t, result.Failure)
 }

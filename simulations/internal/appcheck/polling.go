@@ -2,6 +2,7 @@ package appcheck
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -52,7 +53,7 @@ func (pl *pollTracker) noteWakeUpInHold() { pl.wakeUps, pl.progressed = pl.wakeU
 func (pl *pollTracker) noteOutcome(p *process, name string, from int) {
 	all := pl.x.recorder.trace
 	step := p.polls.setOutcome(name, outcomeOf(p.Name, all[min(from, len(all)):]))
-	wasPoll := step.repeats && step.instants > 2 && p.InCall()
+	wasPoll := step.sameOutcome && step.instants > 2 && p.InCall()
 	if !wasPoll {
 		pl.progressed = true
 	}
@@ -102,10 +103,10 @@ type polls map[string]poll
 
 // poll counts the instants at which a process has taken the same step.
 type poll struct {
-	instants int
-	last     time.Duration
-	outcome  fingerprint // of the last time
-	repeats  bool        // the time before had the same outcome
+	instants    int
+	last        time.Duration
+	outcome     fingerprint // of the last time
+	sameOutcome bool        // the time before had the same outcome
 }
 
 // pollName omits the values of a command, which can differ in each attempt.
@@ -128,7 +129,7 @@ func (ps polls) count(step *sim.Step) string {
 
 func (ps polls) setOutcome(name string, outcome fingerprint) poll {
 	step := ps[name]
-	step.outcome, step.repeats = outcome, step.outcome == outcome
+	step.outcome, step.sameOutcome = outcome, step.outcome == outcome
 	ps[name] = step
 	return step
 }
@@ -143,14 +144,19 @@ func outcomeOf(process string, events trace.Trace) (outcome fingerprint) {
 	return outcome
 }
 
-// mixCommand adds the reply and the arguments, except those of an attempt to lock, which can have a new token each time.
+// mixCommand adds the reply and the arguments, except the values of a script or of an attempt to lock, which can have a new
+// token each time.
 func mixCommand(f fingerprint, c trace.Command) fingerprint {
 	f = mix(f, c.Reply)
 	isNX := func(arg string) bool { return strings.EqualFold(arg, "nx") }
-	if strings.HasPrefix(c.Name, "eval") || strings.HasSuffix(c.Name, "nx") || slices.ContainsFunc(c.Args, isNX) {
+	args := c.Args
+	if strings.HasPrefix(c.Name, "eval") && len(args) >= 2 {
+		keys, _ := strconv.Atoi(args[1])
+		args = args[2:min(len(args), 2+max(keys, 0))]
+	} else if strings.HasSuffix(c.Name, "nx") || slices.ContainsFunc(args, isNX) {
 		return f
 	}
-	for _, arg := range c.Args {
+	for _, arg := range args {
 		f = mix(f, arg)
 	}
 	for _, inner := range c.Transaction {
@@ -167,5 +173,5 @@ func (p *process) isPolling() bool {
 
 // pollsInVain is isPolling, if the step has had the same outcome the last two times.
 func (p *process) pollsInVain() bool {
-	return p.isPolling() && p.polls[pollName(p.SchedulableSteps()[0])].repeats
+	return p.isPolling() && p.polls[pollName(p.SchedulableSteps()[0])].sameOutcome
 }

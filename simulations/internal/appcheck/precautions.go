@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+	"time"
 
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/trace"
@@ -59,6 +60,22 @@ func (e *exploration) checkDraws(steps []string) error {
 	return err
 }
 
+// checkOwnDraws is checkDraws for a difference that the search can live with, so it gives way to another test.
+func (e *exploration) checkOwnDraws(steps []string) error {
+	if e.seeded || e.hasNeighbour() {
+		return nil
+	}
+	return e.checkDraws(steps)
+}
+
+// drawsBetweenRuns reports whether numbers are drawn while no exploration has a run. A seed would then repeat the numbers
+// of that goroutine, and would not make the runs equal.
+func drawsBetweenRuns() bool {
+	generator.users.Lock()
+	defer generator.users.Unlock()
+	return drawsNumbers(func() { time.Sleep(20 * time.Millisecond) })
+}
+
 // checkSeed returns errNeedsSeed if numbers are drawn in a run, and its schedule also gives another run.
 func (e *exploration) checkSeed(x *execution) error {
 	if x.failedOuterTest { // each repetition would report that again
@@ -76,7 +93,7 @@ func (e *exploration) checkSeed(x *execution) error {
 		if err != nil {
 			return err
 		}
-		if !isSameRun(x, again) {
+		if !isSameRun(x, again) && !e.hasNeighbour() {
 			return errNeedsSeed
 		}
 	}
@@ -110,6 +127,7 @@ func withGenerator(fixed bool, run func()) {
 		defer generator.users.Unlock()
 		setSeed(fixedSeed)
 		defer setSeed(randv2.Int64())
+		rand.Uint64() // saved schedules rely on the sequence from its second number on
 	} else {
 		generator.users.RLock()
 		defer generator.users.RUnlock()

@@ -1,6 +1,7 @@
 package appcheck
 
 import (
+	"errors"
 	"slices"
 
 	"redislocklab/simulations/internal/search"
@@ -33,6 +34,9 @@ func (e *exploration) search() error {
 			return nil
 		}
 		x, err := e.executeItem(batch[0])
+		if errors.Is(err, errRareChoice) {
+			continue
+		}
 		if err != nil {
 			return err
 		}
