@@ -29,8 +29,6 @@ type Event struct {
 	Jump  time.Duration `json:"jump,omitempty"`    // of a server's clock
 	Lasts time.Duration `json:"lasts,omitempty"`   // a pause in the run of an application
 
-	Unsent bool `json:"unsent,omitempty"` // Call has failed because it has passed a context that had ended to the client
-
 	Command Command      `json:"command,omitzero"`
 	Source  string       `json:"source,omitempty"` // the line of the lock that sent Command: "lock.go:71"; "" if the lock is not written in Go
 	Callers *[32]uintptr `json:"-"`                // of that line, until the run is reported

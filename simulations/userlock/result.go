@@ -252,7 +252,7 @@ func (f Finding) Remark() string {
 			"Let it try until its context ends, or make its callers expect that error.")
 	case !found:
 		return ""
-	case unlock.Unsent:
+	case unlock.Error != cause.ReturnedEarly:
 		return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
 			"It must release the lock all the same: context.WithoutCancel")
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
@@ -100,10 +101,10 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 	case err == nil:
 		a.world.judge.Unlocked(&a.holder)
 	case !sent && a.world.judge.HasFailed(&a.holder, "Unlock"): // the program repeats the call, and learns nothing new
-	case ctx.Err() != nil && !sent && (a.process.Unanswered || errors.Is(err, ctx.Err())):
-		failed := failureOf(trace.UnlockWithEndedContext, err)
-		failed.Unsent = a.process.Unanswered
-		a.process.Record(failed)
+	case ctx.Err() != nil && !sent && a.process.Unanswered: // the client has refused to send the command
+		a.recordError(trace.UnlockWithEndedContext, err)
+	case ctx.Err() != nil && !sent && errors.Is(err, ctx.Err()):
+		a.process.Record(trace.Event{Kind: trace.Failed, Call: trace.UnlockWithEndedContext, Error: cause.ReturnedEarly})
 	default:
 		a.recordError("Unlock", err)
 		if sent && !a.process.Unanswered {
@@ -187,9 +188,7 @@ func (a *Actor) hasPendingCommand() bool {
 	return len(steps) > 0 && steps[0].Point != Write
 }
 
-func (a *Actor) recordError(call string, err error) { a.process.Record(failureOf(call, err)) }
-
-func failureOf(call string, err error) trace.Event {
+func (a *Actor) recordError(call string, err error) {
 	text, _, _ := strings.Cut(strings.TrimPrefix(err.Error(), "lock: "), "\n")
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
@@ -197,5 +196,5 @@ func failureOf(call string, err error) trace.Event {
 	case errors.Is(err, sim.ErrNoReply):
 		text = trace.NoReply
 	}
-	return trace.Event{Kind: trace.Failed, Call: call, Error: text}
+	a.process.Record(trace.Event{Kind: trace.Failed, Call: call, Error: text})
 }

@@ -28,6 +28,10 @@ const (
 	SendsAfterRelease Cause = "sends-after-release"
 )
 
+// ReturnedEarly is the Error of an event with the Call trace.UnlockWithEndedContext, if Unlock has returned the error of
+// that context without passing a command to the client.
+const ReturnedEarly = "returned early"
+
 // Why a lock cannot be simulated, although it may be correct.
 const (
 	Mutex          Cause = "mutex"            // it waits for a mutex of package sync
