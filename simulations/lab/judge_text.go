@@ -119,9 +119,6 @@ func aboutLock(c userlock.Conclusion) (text string) {
 	if c.Lease != "" && c.Verdict != verdict.Holds { // otherwise, the assumptions have it
 		text += paragraph(c.Lease)
 	}
-	if c.Reentrant && c.Verdict != verdict.Holds { // as above
-		text += paragraph(c.Reentry())
-	}
 	if c.RealTime != "" {
 		text += paragraph(i18n.Sprintf("The lock is judged only in real time, because %s.", c.RealTime))
 	}

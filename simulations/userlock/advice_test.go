@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -101,7 +102,15 @@ func TestProgramIsToldThatItIsReentrant(t *testing.T) {
 		p := startProgram(s)
 		t.Cleanup(p.processes.Close)
 		p.withRedis(p.findReentry)
-		require.Equal(t, reentrant, s.results.Conclude(s.Lock).Reentry() != "", behaviour)
+		require.Equal(t, reentrant, s.results.Reentrant, behaviour)
 		require.Empty(t, p.runTrial(trial{method: "TryLock", ttl: firstTTL}).problem, "%s: the next trial", behaviour)
+	}
+}
+
+func TestReentryIsShownWithEveryVerdict(t *testing.T) {
+	for _, v := range []verdict.Verdict{verdict.Holds, verdict.Broken, verdict.NotJudged} {
+		c := Conclusion{Verdict: v, Judged: Judged{Findings: []Finding{}, reentrant: true}}
+		c.Assumptions = c.assumptions()
+		require.Equal(t, 1, strings.Count(fmt.Sprint(c.Scope()), "can acquire the lock again"), v)
 	}
 }

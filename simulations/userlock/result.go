@@ -40,8 +40,8 @@ type Judged struct {
 	// BoundToContext: the watchdog ends with the context that was passed to TryLock.
 	BoundToContext bool
 
-	// Reentrant: the holder of a program's lock can acquire it again. For a lock in Go, a rule shows that.
-	Reentrant bool
+	// reentrant: the holder of a program's lock can acquire it again. For a lock in Go, a rule shows that.
+	reentrant bool
 
 	// OnlyCrashes: only the first half of the promise no-orphan counts.
 	OnlyCrashes bool

@@ -22,9 +22,10 @@ type SentenceList struct {
 	Sentences []string
 }
 
-// Scope returns the lists that a short result shows. A violation does not depend on what else was tested or assumed.
+// Scope returns the lists that a short result shows. A violation does not depend on what else was tested or assumed, but
+// the callers of a reentrant lock must know of that with any verdict.
 func (c Conclusion) Scope() []SentenceList {
-	lists := []SentenceList{{i18n.Text("Not tested:"), c.NotTested}}
+	lists := []SentenceList{{i18n.Text("Not tested:"), c.NotTested}, {i18n.Text("Assumed:"), c.reentry()}}
 	if c.Verdict == verdict.Holds {
 		lists = []SentenceList{{i18n.Text("Tested:"), c.Tested}, lists[0], {i18n.Text("Assumed:"), c.Assumptions}}
 	}
@@ -160,13 +161,13 @@ func (c Conclusion) OtherReasons() (others []string) {
 	return others
 }
 
-// Reentry says that the holder of a program's lock can acquire it again; "" if it cannot.
-func (c Conclusion) Reentry() string {
-	if !c.Reentrant {
-		return ""
+// reentry says that the holder of a program's lock can acquire it again; nil if it cannot.
+func (c Conclusion) reentry() []string {
+	if !c.reentrant {
+		return nil
 	}
-	return i18n.Text("The holder can acquire the lock again, so callers must not share a lock object unless it tells them apart. " +
-		"That is usual for a reentrant lock.")
+	return []string{i18n.Text("The holder can acquire the lock again, so callers must not share a lock object unless it tells them apart. " +
+		"That is usual for a reentrant lock.")}
 }
 
 func (c Conclusion) assumptions() []string {
@@ -183,9 +184,7 @@ func (c Conclusion) assumptions() []string {
 	if slices.Equal(c.Renews, []string{"Lock"}) {
 		sentences = append(sentences, i18n.Text("Callers use Lock for long work, because TryLock starts no watchdog."))
 	}
-	if reentry := c.Reentry(); reentry != "" {
-		sentences = append(sentences, reentry)
-	}
+	sentences = append(sentences, c.reentry()...)
 	if c.BoundToContext {
 		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because the watchdog ends with it."))
 	}

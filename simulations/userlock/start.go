@@ -124,7 +124,7 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 		return outcome{}, err
 	}
 	o := outcome{results: r, ending: report.Ending}
-	o.Printed = p.lock.RealPaths(output)
+	o.Printed, o.reentrant = p.lock.RealPaths(output), r.Reentrant
 	switch {
 	case o.Remaining == 0:
 	case state.ExitCode() < 0: // killed, though not by the judge
