@@ -79,15 +79,17 @@ func TestTwoHoldersNeedsARunWithTwo(t *testing.T) {
 	require.Equal(t, trace.Overlap, sequence[len(sequence)-1].Conflict.Kind, "it goes on until the second holder enters")
 }
 
-func TestExplorationIsSkippedOnlyAfterTwoHolders(t *testing.T) {
+func TestExplorationIsSkippedOnlyForAnUnsafeLock(t *testing.T) {
 	testlevel.Normal(t)
-	for lock, skipped := range map[string]bool{"plain delete": true, "truncates": false, "": false} {
+	for lock, worst := range map[string]Consequence{"plain delete": TwoHolders, "always sets the TTL": Unprotected, "truncates": "", "": ""} {
 		s := sessionFor(t, lock)
 		s.StopsEarly = true
 		c := concludeWithoutRules(s)
-		require.Equal(t, skipped, c.Explorations[0].Cause == cause.WorstIsKnown, lock)
+		skipped := worst != ""
+		require.Equal(t, skipped, c.Explorations[0].Cause == cause.KnownUnsafe, lock)
 		require.Equal(t, skipped, strings.Contains(strings.Join(c.NotTested, " "), "SHOW=all"), lock)
 		if skipped {
+			require.Equal(t, worst, c.Violations[0].Consequence(), lock)
 			require.Empty(t, c.Kept)
 		}
 	}

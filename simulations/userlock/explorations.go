@@ -31,9 +31,9 @@ const maxStates = 1_000_000
 func (s *session) exploreAllBreaks(Finding) Finding {
 	bounds, timeLimit, sent := s.firstBounds(), s.For, 0
 	for first := true; ; first = false {
-		if s.StopsEarly && s.knowsTheWorst() {
+		if s.StopsEarly && s.knowsItIsUnsafe() {
 			skipped := explorationOf(bounds)
-			skipped.Verdict, skipped.Cause = verdict.NotOffered, cause.WorstIsKnown
+			skipped.Verdict, skipped.Cause = verdict.NotOffered, cause.KnownUnsafe
 			return skipped
 		}
 		found := s.exploreWithin(timeLimit, bounds)
@@ -50,10 +50,13 @@ func (s *session) exploreAllBreaks(Finding) Finding {
 	}
 }
 
-// knowsTheWorst reports whether a violation has shown two holders, so that no further run can change the result.
-func (s *session) knowsTheWorst() bool {
+// knowsItIsUnsafe reports whether a violation has shown two holders, or an unprotected one. The advice is then not to use
+// the lock, whatever further runs find.
+func (s *session) knowsItIsUnsafe() bool {
 	c := Conclusion{Judged: s.results.Judged, selected: s.Bounds.Check != nil}
-	return slices.ContainsFunc(c.Findings, func(f Finding) bool { return c.isViolation(f) && f.Consequence() == TwoHolders })
+	return slices.ContainsFunc(c.Findings, func(f Finding) bool {
+		return c.isViolation(f) && (f.Consequence() == TwoHolders || f.Consequence() == Unprotected)
+	})
 }
 
 // firstBounds leaves a third of the commands for explorations after the first. A second Unlock would hide a watchdog that

@@ -103,9 +103,9 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}
 	switch untried := c.Untried(); {
-	case c.lastExploration().Cause == cause.WorstIsKnown:
-		sentences = append(sentences, i18n.Text("Other interleavings: the judge has skipped them, because it has found two holders already. "+
-			"SHOW=all tries them, and may find more broken promises."))
+	case c.lastExploration().Cause == cause.KnownUnsafe:
+		sentences = append(sentences, i18n.Text("Other interleavings: the judge has skipped them, because the lock has already failed to protect a holder. "+
+			"SHOW=all tries them, and may find more violations, or worse ones."))
 	case untried != "" && c.Verdict == verdict.Broken: // a longer run would not change the verdict
 		sentences = append(sentences, i18n.Text("Other interleavings."))
 	case untried != "":

@@ -20,7 +20,8 @@
 // wake-up, and a TTL under a second, which a lock may refuse. A watchdog must renew atomically, keep the TTL, and stop
 // after Unlock. Unlock is also called without an acquisition.
 //
-// Once a violation has shown two holders, plain make judge skips the remaining explorations: see Lock.StopsEarly.
+// Once a violation has shown two holders or an unprotected one, plain make judge skips the remaining explorations: see
+// Lock.StopsEarly.
 //
 // General rules apply to every lock, and conventions are those of the stages. If the package does not define ErrNotHeld,
 // ErrHeld, ErrBusy, ErrInvalid or ErrLost, any error is accepted in its place. These checks change the verdict only if
@@ -100,7 +101,7 @@ type Lock struct {
 	Schedule string        // replay only this schedule, or this sequence of calls
 	Offline  bool          // do not use the server of REDIS_URL
 
-	StopsEarly bool // skip the remaining explorations as soon as a violation has shown two holders
+	StopsEarly bool // skip the remaining explorations as soon as a violation has shown two holders, or an unprotected one
 
 	Constructor string // the function that returns a lock; "": New, or Subject; "Buy": a handler of the ticket shop
 	Test        string // the name of the test of this program that calls Judge, for a lock that cannot be built separately

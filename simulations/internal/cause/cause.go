@@ -62,7 +62,7 @@ const (
 	Irreproducible Cause = "irreproducible"    // a repeated run has another result
 	ProgramRefused Cause = "program-refused"   // a program or its adapter does not work
 	RunsInRealTime Cause = "runs-in-real-time" // another step has the result of the race
-	WorstIsKnown   Cause = "worst-is-known"    // an earlier step has shown two holders
+	KnownUnsafe    Cause = "known-unsafe"      // an earlier step has shown two holders, or an unprotected one
 
 	InvalidOption    Cause = "invalid-option" // of make judge, or an invalid REDIS_URL
 	NoSource         Cause = "no-source"      // the folder or the file of the lock is missing, or has no Go code
