@@ -56,6 +56,29 @@ func TestFirstCrashCountsMoreThanAReason(t *testing.T) {
 	}
 }
 
+func TestReasonOfALaterChildIsKeptUnlessTheLockIsBroken(t *testing.T) {
+	killed := exit{cause: cause.Killed, reason: "killed"}
+	holds := Finding{Race: "misdelete", Verdict: verdict.Holds}
+	broken := Finding{Race: "misdelete", Verdict: verdict.Broken, Invariant: judge.Sound}
+	for _, test := range []struct {
+		earlier Finding
+		exit    exit
+		verdict verdict.Verdict
+		reason  string
+	}{
+		{holds, killed, verdict.NotJudged, "killed"},
+		{holds, exit{cause: cause.SilentExit}, verdict.NotJudged, "the judge has skipped some steps"},
+		{broken, killed, verdict.Broken, ""},
+	} {
+		j := Judged{Findings: []Finding{test.earlier}}
+		j.endedBeforeFirstStep(outcome{exit: test.exit}, Lock{})
+		c := j.Conclude(Lock{})
+		require.Equal(t, test.verdict, c.Verdict)
+		require.Equal(t, test.reason, c.Reason)
+		require.True(t, c.Incomplete)
+	}
+}
+
 func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
 	for language, name := range map[string]string{"en": " handler", "zh": "你的代码"} {

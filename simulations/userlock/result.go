@@ -100,6 +100,16 @@ func (j *Judged) processEnded(e exit) (canContinue bool) {
 	return crashedInExploration || last.OnServer // a program may exit when it loses its lock
 }
 
+// endedBeforeFirstStep records the end of a later child that has no finding. Its reason matters only if the lock is not
+// broken already: it then says why steps are missing.
+func (j *Judged) endedBeforeFirstStep(child outcome, lock Lock) {
+	j.Printed += child.Printed
+	j.Incomplete = true
+	if !child.exit.crashed() && j.Conclude(lock).Verdict != verdict.Broken {
+		j.keepFirstExit(child.exit)
+	}
+}
+
 func (j *Judged) replaceLast(f Finding) { j.Findings[len(j.Findings)-1] = f }
 
 // keepFirstExit records the first crash, and the first reason not to judge. For Cause, a crash counts more than a reason.

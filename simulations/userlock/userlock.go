@@ -197,8 +197,7 @@ func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Jud
 
 		// If a later child ends before its first step, no finding is about that end, and those so far remain valid.
 		if request.Remaining > 0 && len(child.Findings) == 0 {
-			all.Printed += child.Printed
-			all.Incomplete = true
+			all.endedBeforeFirstStep(child, l)
 			return all.printable(), nil
 		}
 		all.add(child.Judged)
