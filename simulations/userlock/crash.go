@@ -25,13 +25,36 @@ type exit struct {
 	sequence string // of calls, in which the process has ended; "": none
 }
 
-// crashes are the causes of an exit that are the fault of the lock. crashParts has a sentence for each.
-var crashes = []cause.Cause{
-	cause.Fatal, cause.Exit, cause.SilentExit, cause.Deadlock, cause.BlockedGoroutine, cause.OpenSubscription, cause.OutOfMemory, cause.Stuck,
+// crashes has the sentence for each cause of an exit that is the fault of the lock.
+var crashes = map[cause.Cause]func(e exit, noun string) string{
+	cause.Fatal: endsTheProcess,
+	cause.Exit:  endsTheProcess,
+	cause.SilentExit: func(_ exit, noun string) string {
+		return i18n.Sprintf("The process ended during this step. Does the %s call os.Exit or log.Fatal?", noun)
+	},
+	cause.Deadlock: func(e exit, noun string) string {
+		return i18n.Sprintf("The %s is blocked at %s: it waits for a mutex that another call holds.", noun, e.at)
+	},
+	cause.BlockedGoroutine: func(e exit, noun string) string {
+		return i18n.Sprintf("A goroutine of the %s never ends. It is blocked at %s (%s).", noun, e.at, e.detail)
+	},
+	cause.OpenSubscription: func(_ exit, noun string) string {
+		return i18n.Sprintf("A subscription is never closed. Does every return path of the %s close it?", noun)
+	},
+	cause.OutOfMemory: func(e exit, noun string) string {
+		return i18n.Sprintf("The %s uses more and more memory at %s.", noun, e.at)
+	},
+	cause.Stuck: func(e exit, noun string) string {
+		return i18n.Sprintf("The %s does not return from %s. Is there a loop without an end, or without a pause?", noun, e.at)
+	},
+}
+
+func endsTheProcess(e exit, noun string) string {
+	return i18n.Sprintf("The %s ends the process at %s:", noun, e.at)
 }
 
 // crashed reports whether the lock has ended the process by its own fault.
-func (e exit) crashed() bool { return slices.Contains(crashes, e.cause) }
+func (e exit) crashed() bool { return crashes[e.cause] != nil }
 
 // crash says how the lock has ended the process, and where; "" if it has not.
 func (e exit) crash() string {
@@ -44,30 +67,18 @@ func (e exit) crash() string {
 
 // crashParts returns the sentence of crash, and the fatal line if there is one.
 func (e exit) crashParts() (sentence, fatal string) {
-	noun := e.culprit.Noun()
-	switch e.cause {
-	case cause.Fatal:
-		return i18n.Sprintf("The %s ends the process at %s:", noun, e.at), e.detail
-	case cause.Exit:
-		fatal = "fatal error: the lock calls " // in English, like the lines of the runtime
-		if e.culprit == cause.Handler {
-			fatal = "fatal error: the handler calls "
-		}
-		return i18n.Sprintf("The %s ends the process at %s:", noun, e.at), fatal + e.detail
-	case cause.SilentExit:
-		return i18n.Sprintf("The process ended during this step. Does the %s call os.Exit or log.Fatal?", noun), ""
-	case cause.Deadlock:
-		return i18n.Sprintf("The %s is blocked at %s: it waits for a mutex that another call holds.", noun, e.at), ""
-	case cause.BlockedGoroutine:
-		return i18n.Sprintf("A goroutine of the %s never ends. It is blocked at %s (%s).", noun, e.at, e.detail), ""
-	case cause.OpenSubscription:
-		return i18n.Sprintf("A subscription is never closed. Does every return path of the %s close it?", noun), ""
-	case cause.OutOfMemory:
-		return i18n.Sprintf("The %s uses more and more memory at %s.", noun, e.at), ""
-	case cause.Stuck:
-		return i18n.Sprintf("The %s does not return from %s. Is there a loop without an end, or without a pause?", noun, e.at), ""
+	if !e.crashed() {
+		return "", ""
 	}
-	return "", ""
+	switch {
+	case e.cause == cause.Fatal:
+		fatal = e.detail
+	case e.cause == cause.Exit && e.culprit == cause.Handler:
+		fatal = "fatal error: the handler calls " + e.detail // in English, like the lines of the runtime
+	case e.cause == cause.Exit:
+		fatal = "fatal error: the lock calls " + e.detail
+	}
+	return crashes[e.cause](e, e.culprit.Noun()), fatal
 }
 
 // culprit returns what the sentences about the process call the code in it.

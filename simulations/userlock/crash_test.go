@@ -83,7 +83,7 @@ func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
 	for language, name := range map[string]string{"en": " handler", "zh": "你的代码"} {
 		i18n.Use(language)
-		for _, c := range crashes {
+		for c := range crashes {
 			j := Judged{}
 			j.processEnded(exit{cause: c, culprit: cause.Handler, at: "a.go:4", detail: "detail"})
 			sentence, fatal := j.CrashParts()
