@@ -41,7 +41,9 @@ func (g *Generator) brokenReferences(path, text string) (broken []string) {
 			target = string(content)
 		}
 		_, err := os.Stat(file)
-		if file != "" && err != nil || anchor != "" && !slices.Contains(anchors(target), anchor) {
+		lacksFile := file != "" && err != nil
+		lacksAnchor := anchor != "" && !slices.Contains(anchors(target), anchor)
+		if lacksFile || lacksAnchor {
 			broken = append(broken, link[1])
 		}
 	}

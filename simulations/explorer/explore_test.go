@@ -258,7 +258,8 @@ func TestLimitHidesNoViolation(t *testing.T) {
 	early := false
 	for commands := 10; commands < broken.Commands; commands += 10 {
 		limited := Explore(t, subject, Bounds{MaxCommands: commands})
-		early = early || limited.Verdict == verdict.Broken && limited.Runs < broken.Runs
+		foundSooner := limited.Verdict == verdict.Broken && limited.Runs < broken.Runs
+		early = early || foundSooner
 	}
 	require.True(t, early)
 }

@@ -129,7 +129,9 @@ func (w *watchdog) renew(ctx context.Context, cancel context.CancelFunc, ttl tim
 			return
 		}
 		n, err := eval(ctx, &w.Locker, `return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], ARGV[2]) or 0`, w.Token, ttl.Milliseconds())
-		if err == nil && n == 0 || err != nil && !w.ignoresErrors {
+		lost := err == nil && n == 0
+		givesUp := err != nil && !w.ignoresErrors
+		if lost || givesUp {
 			cancel()
 			return
 		}

@@ -113,7 +113,8 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 			require.Equal(t, "AAAtBA", c.Violations[0].Replay(), "a tick must end this lease")
 			require.Equal(t, "3", c.Solution(c.Violations[0]))
 
-			if !testlevel.IsLong() || lease != "5m" && lease != "margin" {
+			triesWatchdog := lease == "5m" || lease == "margin"
+			if !testlevel.IsLong() || !triesWatchdog {
 				return
 			}
 			c = concludeWithFaults(t, lease+"; watchdog")

@@ -105,7 +105,8 @@ func TestExpectedVerdicts(t *testing.T) {
 			for _, violation := range c.Violations {
 				story += violation.Story
 				require.NotEmpty(t, violation.Replay(), violation.Story)
-				require.True(t, violation.Transcript != "" || violation.Run != nil && len(violation.Run.Trace) > 0, "no run: %s", violation.Story)
+				hasTrace := violation.Run != nil && len(violation.Run.Trace) > 0
+				require.True(t, violation.Transcript != "" || hasTrace, "no run: %s", violation.Story)
 			}
 			require.Equal(t, test.verdict, c.Verdict, "%s\n%s", c.Reason, story)
 			require.Contains(t, c.Reason, test.reason)

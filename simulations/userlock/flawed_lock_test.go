@@ -247,7 +247,8 @@ func (l *flawedLock) releaseThenStop(ctx context.Context, token string, stop fun
 type flawedWaiter struct{ *flawedLock }
 
 func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
-	renews := l.has("watchdog") && !l.has("no watchdog after a wait") || l.has("watchdog after a wait")
+	keepsWatchdog := l.has("watchdog") && !l.has("no watchdog after a wait")
+	renews := keepsWatchdog || l.has("watchdog after a wait")
 	pause := 450 * time.Millisecond
 	if l.has("never tries again") {
 		pause = time.Hour

@@ -153,7 +153,8 @@ func (p *limitedProgram) takeOver(ctx context.Context, ttl time.Duration) (bool,
 func (p *limitedProgram) unlock(ctx context.Context) error {
 	p.until = time.Time{}
 	script := ifOwner
-	if p.has("plain delete") || p.has("plain delete after failures") && p.failures >= 3 {
+	fallsBack := p.has("plain delete after failures") && p.failures >= 3
+	if p.has("plain delete") || fallsBack {
 		script = ""
 	}
 	if p.has("header") {

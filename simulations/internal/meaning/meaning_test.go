@@ -67,7 +67,8 @@ func agreesWithOwner(earlier trace.Trace, e trace.Event) (said string, agrees bo
 		return said, before.Owner == e.Actor && after.Owner == e.Actor && after.Ends >= before.Ends
 	case "busy":
 		left, err := time.ParseDuration(strings.TrimSuffix(detail, " left"))
-		rightTime := detail == "" || err == nil && (after.Ends-e.At-left).Abs() < 60*time.Millisecond
+		matchesLease := err == nil && (after.Ends-e.At-left).Abs() < 60*time.Millisecond
+		rightTime := detail == "" || matchesLease
 		return said, after.Owner != "" && after == before && rightTime
 	case "released":
 		resent := earlier[len(earlier)-1].Kind == trace.Resent // the receipt answers
@@ -77,7 +78,8 @@ func agreesWithOwner(earlier trace.Trace, e trace.Event) (said string, agrees bo
 	case after.Owner + "'s token":
 		return said, true
 	}
-	return said, e.Command.Name == "del" || e.Command.Name == "get" && e.Command.Reply.Nil // these keep their raw replies
+	findsNoKey := e.Command.Name == "get" && e.Command.Reply.Nil
+	return said, e.Command.Name == "del" || findsNoKey // these keep their raw replies
 }
 
 func TestOtherCommandsKeepTheirReplies(t *testing.T) {

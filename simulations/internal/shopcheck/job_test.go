@@ -58,7 +58,8 @@ func withRetry(job Job) Job {
 func takingErrorFor(assumed bool, job Job) Job {
 	return func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
 		done, err := reports.IsDone(ctx, period)
-		if done || err != nil && assumed {
+		assumesDone := err != nil && assumed
+		if done || assumesDone {
 			return nil
 		}
 		return job(ctx, client, reports, period)

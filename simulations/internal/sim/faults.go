@@ -100,12 +100,26 @@ func (p *Process) mayResume(s *Step) bool {
 	if p.Dead() || s.pipelined {
 		return true // its goroutine ends, or the server has the command
 	}
-	due := s.Point == p.pauseBefore || p.pauseBefore == "del" && strings.HasPrefix(s.Point, "eval")
-	if !p.paused && (due || p.isDistinctCommand(s) || s.Schedulable && p.takeFault(p.faultAt(p.call.steps+1), faults.Pause)) {
+	if !p.paused && p.beginsPause(s) {
 		p.pauseBefore, p.paused = "", true
 		p.Record(trace.Event{Kind: trace.Stopped, Command: p.rt.TraceCommandHead(s.Point, s.FirstArg)})
 	}
 	return !p.paused
+}
+
+// beginsPause reports whether a pause is due at this step. A planned pause is used up by that.
+func (p *Process) beginsPause(s *Step) bool {
+	mayDelete := p.pauseBefore == "del" && strings.HasPrefix(s.Point, "eval")
+	if s.Point == p.pauseBefore || mayDelete {
+		return true
+	}
+	if p.isDistinctCommand(s) {
+		return true
+	}
+	if !s.Schedulable {
+		return false
+	}
+	return p.takeFault(p.faultAt(p.call.steps+1), faults.Pause)
 }
 
 // Stop pauses the whole process, with all its goroutines.
