@@ -2,6 +2,7 @@ package races_test
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/course"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -87,4 +89,18 @@ func TestPlayDocumentsOwnLock(t *testing.T) {
 	from := strings.Index(string(test), "func TestOwnLock")
 	example := string(test)[from : from+strings.Index(string(test)[from:], "\n}\n")+len("\n}")]
 	require.Contains(t, string(doc), "//\t"+strings.ReplaceAll(example, "\n", "\n//\t"))
+}
+
+// Of two, For and the judge would ignore one without a word.
+func TestEveryRaceHasOneKindOfSteps(t *testing.T) {
+	all := slices.Concat(races.All(), races.FixedSequences(), slices.Collect(maps.Values(course.Races))) // with those of beyond
+	for _, race := range all {
+		kinds := 0
+		for _, has := range []bool{race.Story != nil, race.StoryFor != nil, race.Calls != ""} {
+			if has {
+				kinds++
+			}
+		}
+		require.Equal(t, 1, kinds, "%s needs exactly one of Story, StoryFor and Calls", race.Name)
+	}
 }
