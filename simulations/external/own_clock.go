@@ -56,8 +56,8 @@ func (c *ownClock) observe(command, argument string, shift shift) string {
 			c.first = text
 		}
 		c.read = c.read || text != c.first
-		firstBare := !c.bare && text == argument
-		if c.value == "" || firstBare {
+		isBetterExample := !c.bare && text == argument // the first argument that is nothing but a timestamp
+		if c.value == "" || isBetterExample {
 			c.value, c.command, c.bare = argument, strings.ToUpper(command), text == argument
 		}
 		return shift(text)

@@ -28,13 +28,12 @@ func (j *Judge) admissionChange(n *node, by *Holder) (change keyChange) {
 	now := j.admission()
 	wasFree, written := !n.key.exists, now.Data != n.data
 	n.data, n.key.exists = now.Data, !now.Free
-	ownerUnlocks := n.owner != nil && n.owner.Has && !n.owner.Inside
 	switch {
 	case now.Free && n.owner == nil:
 		return unchanged
 	case now.Free && (by == nil || n.owner.Dead): // a crashed process uses nothing that others could take away
 		change = expired
-	case now.Free && (by == n.owner || ownerUnlocks):
+	case now.Free && (by == n.owner || n.owner.hasLeft()):
 		change = released
 	case now.Free:
 		change = deleted

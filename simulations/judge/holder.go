@@ -66,3 +66,6 @@ type Holder struct {
 	// call of TryLock or Lock.
 	Delayed bool
 }
+
+// hasLeft reports whether it has called Unlock or was told of a loss, and its lock has not reported a release yet.
+func (h *Holder) hasLeft() bool { return h.Has && !h.Inside }

@@ -49,8 +49,8 @@ func (l *Lab) play(args arguments) error {
 // explained, or avoided after a game that a person has typed.
 func (l *Lab) endGame(end game.End, moves string) error {
 	isTyped := moves == "" && isTerminal(l.In)
-	avoidsMessage := isTyped && l.fromMake
-	if end == game.Won || avoidsMessage {
+	typedThroughMake := isTyped && l.fromMake
+	if end == game.Won || typedThroughMake {
 		return nil
 	}
 	if isTyped && l.interactive() {

@@ -93,9 +93,9 @@ func (o observer) AwaitsReply(p *sim.Process) func() {
 
 func (o observer) CrashesAtStep(p *sim.Process, fault faults.ID) {
 	h := &o.actorOf(p).holder
-	mayBeWoken := h.Waits && p.StepsTaken() > 1 // not before its first command
-	missesItsTurn := fault == faults.Crash || o.judge.Owner() == nil
-	if mayBeWoken && missesItsTurn {
+	mayBeWoken := h.Waits && p.StepsTaken() > 1                     // not before its first command
+	wastesWakeUp := fault == faults.Crash || o.judge.Owner() == nil // it crashes without having acquired the lock
+	if mayBeWoken && wastesWakeUp {
 		o.judge.WakeUpLost(h)
 	}
 }
