@@ -6,7 +6,7 @@
 //
 // In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
 // explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.
-// JudgeHandler judges an exercise of the ticket shop instead. The comment of Lock.Run lists what is tried more than once.
+// handler_steps.go judges an exercise of the ticket shop instead. The comment of Lock.Run lists what is tried more than once.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 //

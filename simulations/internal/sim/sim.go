@@ -1,6 +1,6 @@
 // Package sim is the runtime: it runs processes one step at a time, injects faults into their Redis commands, and
-// reports what happens. It knows nothing about locks. A Driver decides who runs, and an Observer receives the events
-// (observer.go). Packages world and appcheck provide both.
+// reports what happens. It knows nothing about locks. A Driver decides who runs, an Observer receives the events, and a
+// Clock keeps the time (interfaces.go). Packages world and appcheck provide them.
 //
 // # Scheduling
 //
@@ -12,7 +12,7 @@
 // # Where to start
 //
 // Read hook.go first: it takes one command to Redis and back. Then scheduler.go and run_token.go (who runs), process.go,
-// take.go (one chosen step), faults.go, delays.go, late_request.go and end.go.
+// take.go (one chosen step), faults.go, delays.go, late_request.go, resent_and_unsent.go and end.go.
 package sim
 
 import (
