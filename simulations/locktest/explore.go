@@ -104,7 +104,7 @@ const (
 	fixedSeed        = "One schedule gave different runs, so math/rand got a fixed seed, and one sequence of its numbers was tried. The whole test binary shares that seed during a run, and other explorations wait."
 	mapOrder         = "The steps at %s come in another order in each run, as in a loop over a map, so some orders may be missing. Loop over slices.Sorted(maps.Keys(m))."
 	equalSteps       = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
-	noExpiry         = "no expiry was tried, because no TTL could end during a pause"
+	noExpiry         = "no TTL could end during a pause, so keys expired only during sleeps"
 	failsSometimes   = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
 	repeatRun        = "Repeat this run:"
 )

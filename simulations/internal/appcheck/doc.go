@@ -25,9 +25,9 @@
 //
 // Time has infinitely many instants, so a pause ends only where something changes: at the end of a TTL or a deadline,
 // when another process wakes up, or at its longest length (pause.go, long_pause.go). A process that polls wakes up
-// again and again, so only its first polls and its last one offer choices (polling.go, poll_filter.go).
-// Some choices matter only in few programs, and are offered once a run has shown
-// that they do (facts.go).
+// again and again, so only its first polls and its last one offer choices (polling.go, poll_filter.go). A rare choice,
+// such as the expiry of a key that the test has set up, is offered only after a run has shown that it can matter: here,
+// that a process uses the key (facts.go).
 //
 // # What can go wrong
 //
