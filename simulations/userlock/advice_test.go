@@ -116,3 +116,20 @@ func TestReentryIsShownWithEveryVerdict(t *testing.T) {
 		require.Equal(t, 1, strings.Count(fmt.Sprint(c.Scope()), "can acquire the lock again"), v)
 	}
 }
+
+func TestUnlockThatDoesNotRelease(t *testing.T) {
+	for lock, isForJobs := range map[string]bool{"keeps the key": true, "wrong script": false, "wrong script; ignores the error": false} {
+		c := concludeWithoutRules(sessionFor(t, lock))
+		require.Equal(t, cause.DoesNotRelease, c.Violations[0].Cause, lock)
+		require.Equal(t, isForJobs, strings.Contains(c.Guidance[0], "make job"), lock)
+
+		run := c.Violations[0].Run
+		for i, e := range run.Trace {
+			if e.Kind == trace.Carried {
+				run.Trace[i].Source = "lock.go:1"
+			}
+		}
+		require.NotContains(t, run.String(), "B sent", lock)
+		require.Equal(t, !isForJobs, strings.Contains(run.String(), "A sent"), run)
+	}
+}

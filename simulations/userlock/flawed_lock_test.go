@@ -221,6 +221,16 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 	if l.has("plain delete") || l.has("looks, then deletes") {
 		return l.client.Del(ctx, l.key).Err()
 	}
+	if l.has("keeps the key") {
+		return nil
+	}
+	if l.has("wrong script") {
+		err := l.client.Eval(ctx, "return redis.call('HGET', KEYS[1], 'owner')", []string{l.key}).Err()
+		if l.has("ignores the error") {
+			return nil
+		}
+		return err
+	}
 	if !l.has("releases with the context") {
 		ctx = context.WithoutCancel(ctx)
 	}

@@ -159,7 +159,7 @@ func (r Report) Parts() (timeline trace.Trace, sentences string) {
 		if r.Violation.Invariant == judge.NoOrphan && r.Trace[len(r.Trace)-1].Conflict.Kind == trace.OwnKey {
 			text += i18n.Text(secondHalf) + "\n"
 		}
-		if lines := drawing.SourceLines(upToConflict(r.Trace)); lines != "" {
+		if lines := drawing.SourceLines(r.upToMistake()); lines != "" {
 			text += lines + "\n"
 		}
 		if r.Tries > 0 {
@@ -170,14 +170,18 @@ func (r Report) Parts() (timeline trace.Trace, sentences string) {
 	return r.Shown(), ""
 }
 
-// upToConflict omits the events that only show the consequence of a violation.
-func upToConflict(run trace.Trace) trace.Trace {
-	for i, e := range run {
-		if e.Conflict.Kind != "" {
-			return run[:i+1]
+// upToMistake omits the events that only show the consequence of a violation, such as the attempt of a second process
+// after an Unlock that has not released the lock.
+func (r Report) upToMistake() trace.Trace {
+	for i, e := range r.Trace {
+		switch {
+		case e.Conflict.Kind != "":
+			return r.Trace[:i+1]
+		case r.Cause == cause.DoesNotRelease && e.Actor != "" && e.Actor != r.Trace[0].Actor:
+			return r.Trace[:i]
 		}
 	}
-	return run
+	return r.Trace
 }
 
 // Shown is the part of the trace that is drawn. A race that holds ends when it has made its point.
