@@ -133,3 +133,17 @@ func TestUnlockThatDoesNotRelease(t *testing.T) {
 		require.Equal(t, !isForJobs, strings.Contains(run.String(), "A sent"), run)
 	}
 }
+
+func TestAdviceAboutALateRequest(t *testing.T) {
+	const lateRelease = "Seq:a1.try,wait,a1.unlock-late,a1.try"
+	for _, test := range []struct{ lock, sequence, advice string }{
+		{"token of the process", lateRelease, "new owner token"},
+		{"plain delete", lateRelease, "^$"},
+		{"looks, then deletes", "Seq:a1.try,a1.unlock-late,wait", "^$"},
+		{"watchdog; renewal sets the key", "Seq:a1.try,renewal-late,a1.unlock", "created the key"},
+	} {
+		found := resultOf(t, test.lock, "", test.sequence)
+		require.True(t, found.hasEvent(trace.ArrivedLate), "%s: %s", test.lock, found.Reason)
+		require.Regexp(t, test.advice, found.Remark(), found.Run)
+	}
+}

@@ -192,7 +192,7 @@ func (l *flawedLock) renew(ctx context.Context, token string, ttl time.Duration)
 		script = ifOwner + "return redis.call('EXPIRE', KEYS[1], ARGV[2])"
 	case l.has("releases"):
 		script = releaseScript
-	case l.has("revives"):
+	case l.has("revives"), l.has("renewal sets the key"):
 		script = "redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) " + renewScript
 	}
 	renewed, _ := l.client.Eval(ctx, script, []string{l.key}, token, ttl.Milliseconds()).Bool()

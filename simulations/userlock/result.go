@@ -246,9 +246,18 @@ func (f Finding) Failure() string {
 	return strings.TrimSpace(f.Message)
 }
 
-// Remark explains a call that may surprise: a Lock that gives up, or an Unlock that fails and is not repeated, that has no
-// acquisition, or that has the context of the wait, which looks as if the simulator had ended it. It is "" for other runs.
+// Remark explains what may surprise in a run: a late request, a Lock that gives up, or an Unlock that fails and is not
+// repeated, that has no acquisition, or that has the context of the wait, which looks as if the simulator had ended it.
+// It is "" for other runs.
 func (f Finding) Remark() string {
+	if f.releasesLaterAcquisition() {
+		return i18n.Text("A release has arrived late, and has deleted the key of a later acquisition. " +
+			"Each acquisition needs a new owner token, which the release compares: one for each lock object or process is not enough.")
+	}
+	if f.renewalCreatesKey() {
+		return i18n.Text("A renewal has arrived late, and has created the key again. " +
+			"It must extend the lease only if the key exists and still has its owner token.")
+	}
 	if f.renewsAfterFailedUnlock() {
 		return i18n.Text("Unlock has failed, and the watchdog goes on renewing the lock. " +
 			"Callers do not repeat Unlock, so it must stop the watchdog even if the release fails.")
