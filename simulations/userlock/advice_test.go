@@ -147,3 +147,17 @@ func TestAdviceAboutALateRequest(t *testing.T) {
 		require.Regexp(t, test.advice, found.Remark(), found.Run)
 	}
 }
+
+func TestAdviceNamesThePartOfTheLesson(t *testing.T) {
+	for _, test := range []struct {
+		lock, race, command string
+	}{
+		{"waits", "lost-reply", "make stage4 SHOW=more"},
+		{"waits", "wait-budget", "make stage4 SHOW=more"},
+		{"waits; never tries again", "handoff", "make stage4"},
+	} {
+		c := Conclusion{Verdict: verdict.Broken, Violations: []Finding{resultOf(t, test.lock, test.race, "")}}
+		require.Equal(t, verdict.Broken, c.Violations[0].Verdict, test.race)
+		require.Contains(t, c.GuidanceInMarkdown()[1], "`"+test.command+"`", test.race)
+	}
+}
