@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/realredis"
@@ -96,8 +97,8 @@ func progressOf(lock userlock.Lock, f userlock.Finding) string {
 
 func describeStep(lock userlock.Lock, f userlock.Finding) string {
 	switch {
-	case f.Bounds != nil:
-		return i18n.Sprintf("every interleaving: %s", countSchedules(f.Schedules))
+	case f.Bounds != nil: // the number of schedules can overflow, and then no longer grows
+		return i18n.Sprintf("every interleaving: %s commands so far", drawing.Thousands(f.Commands))
 	case f.Sequences && !f.OnServer:
 		return i18n.Sprintf("sequences of calls: %d", f.Schedules)
 	case f.OnServer && lock.Program != "":

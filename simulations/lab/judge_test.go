@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"math"
 	"strings"
 	"testing"
 
@@ -249,4 +250,9 @@ func TestProgressSaysThatItIsNoResult(t *testing.T) {
 	for _, f := range []userlock.Finding{{Step: "misdelete"}, {RuleName: "two names"}, {Sequences: true}, {Bounds: &explorer.Bounds{}}} {
 		require.Regexp(t, "^In progress: .", progressOf(userlock.Lock{}, f))
 	}
+}
+
+func TestProgressShowsAFigureThatKeepsGrowing(t *testing.T) {
+	f := userlock.Finding{Bounds: &explorer.Bounds{}, Schedules: math.MaxInt, Commands: 12345}
+	require.Equal(t, "In progress: every interleaving: 12,345 commands so far", progressOf(userlock.Lock{}, f))
 }

@@ -127,7 +127,7 @@ func (s *session) exploreOnce(timeLimit time.Duration, bounds explorer.Bounds) F
 	f.Lease = s.subject.LeaseOf(world.TTL)
 	s.report(f)
 	return f.with(explorer.ExploreWhile(s.t, s.subject, bounds, func(soFar verdict.Report) bool {
-		f.Schedules = soFar.Schedules
+		f.Schedules, f.Commands = soFar.Schedules, soFar.Commands
 		s.report(f)
 		if s.kind.keepsState() { // the exploration is repeated
 			return false

@@ -170,7 +170,7 @@ type Finding struct {
 	// These explain the verdict of any step.
 	Invariant judge.Invariant // the promise that is broken; "": none, or a rule of the contract
 	Run       *verdict.Report // the run that decides; nil: there is none
-	Commands  int             // how many were sent in that run
+	Commands  int             // how many were sent in that run; during an exploration, in all runs so far
 	Message   string          // of a step without a run: what a rule expected and what happened, or how the process ended
 	Trace     trace.Trace     // of a handler's run, which Message draws
 
