@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
@@ -159,5 +160,13 @@ func TestAdviceNamesThePartOfTheLesson(t *testing.T) {
 		c := Conclusion{Verdict: verdict.Broken, Violations: []Finding{resultOf(t, test.lock, test.race, "")}}
 		require.Equal(t, verdict.Broken, c.Violations[0].Verdict, test.race)
 		require.Contains(t, c.GuidanceInMarkdown()[1], "`"+test.command+"`", test.race)
+	}
+}
+
+func TestUntestedInterleavingsAreNamed(t *testing.T) {
+	for v, which := range map[verdict.Verdict]string{verdict.Stopped: "reached its limit", verdict.NotJudged: "other than those of the races"} {
+		c := Conclusion{Verdict: verdict.Broken, Judged: Judged{Findings: []Finding{{Bounds: &explorer.Bounds{}, Verdict: v}}}}
+		c.sortFindings()
+		require.Contains(t, c.notTested()[0], which)
 	}
 }

@@ -268,7 +268,7 @@ func (f Finding) Remark() string {
 	switch unlock, found := f.unlockWithEndedContext(); {
 	case f.conflict().Conflict.Kind == trace.GaveUpEarly:
 		return i18n.Text("Lock gives up by itself, for example after a fixed number of tries. " +
-			"Let it try until its context ends, or make its callers expect that error.")
+			"Let it try until its context ends. If the limit is intended, callers must expect that error, and the verdict stays BROKEN.")
 	case !found:
 		return ""
 	case unlock.Error != cause.ReturnedEarly:

@@ -107,13 +107,13 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Text("Other interleavings: the judge has skipped them, because the lock has already failed to protect a holder. "+
 			"SHOW=all tries them, and may find more violations, or worse ones."))
 	case untried != "" && c.Verdict == verdict.Broken: // a longer run would not change the verdict
-		sentences = append(sentences, i18n.Text("Other interleavings."))
+		sentences = append(sentences, i18n.Text("The interleavings that remained when the search reached its limit. They may show more violations."))
 	case untried != "":
 		sentences = append(sentences, i18n.Sprintf("Some interleavings: %s.", untried))
 	case c.RealTime != "":
 		sentences = append(sentences, i18n.Text("Other interleavings and sequences of calls, and the general rules."))
 	case c.Findings != nil && !c.lastExploration().hasVerdict():
-		sentences = append(sentences, i18n.Text("Other interleavings."))
+		sentences = append(sentences, i18n.Text("Interleavings other than those of the races: the search through all of them has no result."))
 	case slices.Contains(c.Methods, "Lock") && !slices.Contains(c.Explorations[0].Checked, judge.BoundedWait) && !c.selected:
 		sentences = append(sentences, i18n.Text("Other interleavings of a process that waits."))
 	case c.Verdict == verdict.Holds:
