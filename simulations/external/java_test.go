@@ -17,6 +17,7 @@ import (
 	"redislocklab/simulations/foreign/standin"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/maven"
+	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
@@ -101,6 +102,16 @@ func TestRedissonLock(t *testing.T) {
 	defer p.Close()
 	report := explorer.Explore(t, p.Subject(), explorer.Bounds{})
 	require.Equal(t, verdict.Holds, report.Verdict, "%s", report)
+}
+
+// Redisson's owner is the thread, and not the acquisition. choosing-a-lock.md says what follows from that.
+func TestLateUnlockOfRedissonReleasesTheNextAcquisition(t *testing.T) {
+	p := New(commands.Java("adapters.RedissonLock", buildAdapters(t)), ".")
+	defer p.Close()
+	bounds := sequences.Bounds{Length: 4, Faults: 1, OwnClock: true}
+	report, err := sequences.Replay(t, p.Subject(), bounds, "Seq:a1.try,wait,a1.unlock-late,a1.try")
+	require.NoError(t, err)
+	require.Equal(t, verdict.Broken, report.Verdict, "%s", report)
 }
 
 // useCompiler replaces javac by a shell script.
