@@ -24,15 +24,17 @@ func (r *run) passYear() {
 	if r.over {
 		return
 	}
-	if r.isActive() { // its timers would fire millions of times
+	active := r.isActive()
+	if active { // its timers would fire millions of times
 		r.server.JumpClock(year)
 	} else {
 		time.Sleep(year)
 		r.locked(func() { r.began = r.began.Add(year) })
 	}
 	r.settle()
+	clockStood := r.bounds.OwnClock || active
 	for _, n := range r.names {
-		if r.bounds.OwnClock && n.fence >= minTimestamp { // the token may come from a clock that has not moved
+		if clockStood && n.fence >= minTimestamp { // the token may come from a clock that has not moved
 			n.fencedBy = nil
 		}
 	}
@@ -49,4 +51,9 @@ func (r *run) isActive() bool {
 		_, inLock := frames.InLock(append(g.Frames, g.CreatedBy))
 		return g.Bubble == current && (inLock || strings.Contains(g.Text, frames.ClientLibrary+"v9.(*channel)"))
 	})
+}
+
+// HasYear reports whether a schedule is a sequence in which a year passes.
+func HasYear(schedule string) bool {
+	return Is(schedule) && slices.Contains(strings.Split(schedule, ","), aYearPasses.name)
 }

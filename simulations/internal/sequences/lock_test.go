@@ -33,6 +33,7 @@ const (
 	pollsQuickly         // so that the run slows its commands down
 	keepsRecords         // it sends more commands after it has set the key
 	ticks                // it keeps a goroutine with a ticker
+	stopsAtError         // its watchdog ends after a failed renewal
 	fenceFromClock       // a fencing counter that has expired begins at the time
 
 	// These are bugs.
@@ -281,7 +282,11 @@ func (l *testLock) keep(alive context.Context, stop context.CancelFunc, token st
 		case <-time.After(period):
 			renewed, err := script.Run(alive, l.client, []string{l.key}, token, ttl.Milliseconds()).Bool()
 			_, isReply := errors.AsType[redis.Error](err)
-			if renewed || isReply && l.has(errorCountsAsRenewal) {
+			if err != nil && l.has(stopsAtError) {
+				return
+			}
+			mistaken := isReply && l.has(errorCountsAsRenewal)
+			if renewed || mistaken {
 				expiry.Reset(ttl)
 			}
 		}

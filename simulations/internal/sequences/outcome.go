@@ -15,6 +15,7 @@ type severity int
 
 const (
 	twoHolders severity = iota
+	unprotected
 	blocked
 	fails
 	delay

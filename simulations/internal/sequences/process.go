@@ -51,7 +51,8 @@ func (r *run) inject(p *process, f fault, d time.Duration) {
 	}
 }
 
-// errReadOnly is the reply of a primary that has become a replica, to a process that is still connected to it.
+// errReadOnly is the reply of a primary that has become a replica, to a process that is still connected to it. Unlike
+// Redis, the simulation also refuses a script that only reads, and PUBLISH.
 const errReadOnly = errorReply("READONLY You can't write against a read only replica.")
 
 // errorReply is a redis.Error.

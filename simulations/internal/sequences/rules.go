@@ -76,7 +76,7 @@ func (r *run) waitForRival(o *lockObject) result {
 func (r *run) excuseWatchdogs(p *process) {
 	for _, o := range r.all {
 		if o.process == p && o.renews && o.context == nil {
-			o.until = time.Time{}
+			o.until, o.renews = time.Time{}, false // a re-entry need not start the watchdog again
 		}
 	}
 }
@@ -218,7 +218,7 @@ func (r *run) checkFence(o *lockObject, fence int64) {
 	n := o.name
 	if n.fencedBy != nil && n.fencedBy != o && fence <= n.fence {
 		r.violate(violation{
-			severity: twoHolders, promise: judge.Fenced, conflict: trace.StaleWrite, object: o, against: n.fencedBy.entered,
+			severity: unprotected, promise: judge.Fenced, conflict: trace.StaleWrite, object: o, against: n.fencedBy.entered,
 			text: i18n.Sprintf("%s has got the fencing token %d, after %s has got %d", o.label, fence, n.fencedBy.label, n.fence),
 		})
 	}

@@ -47,7 +47,7 @@
 // late, only lost.
 //
 // The year does not move the clock of a program, whose fencing token may therefore repeat if it looks like a timestamp. If
-// a lock keeps a goroutine or a subscription while it is idle, no clock moves, and only the keys expire.
+// a lock keeps a goroutine or a subscription while it is idle, no clock moves either, and only the keys expire.
 package sequences
 
 import (

@@ -136,12 +136,22 @@ func TestAYearPassesForEveryKindOfLock(t *testing.T) {
 		"counter from the clock": {[]trait{fences, fenceFromClock}, verdict.Holds},
 		"still held":             {[]trait{fences, watchdog}, verdict.Holds},
 		"ticker":                 {[]trait{fences, ticks, fenceFromClock}, verdict.Holds},
+		"ticker, coarse clock":   {[]trait{fences, ticks, fenceFromStoppedClock}, verdict.Holds},
 		"ticker, and a bug":      {[]trait{fences, ticks, fenceExpires}, verdict.Broken},
 	} {
 		found, err := sequences.Replay(t, subjectWith(test.traits...), upTo(3), "Seq:a1.try,year,b1.try")
 		require.NoError(t, err)
 		require.Equal(t, test.want, found.Verdict, "%s\n%s", name, found)
 		require.Less(t, found.Trace[len(found.Trace)-1].At, time.Hour, name)
+	}
+}
+
+// Only a lock with a Context can report that its watchdog has given up, so the others need not survive a fault.
+func TestReentryKeepsTheExcuseOfAWatchdog(t *testing.T) {
+	for _, fault := range []string{"renewal-late", "errors", "cut"} {
+		found, err := sequences.Replay(t, subjectWith(watchdog, reentrant, stopsAtError), upTo(3), "Seq:a1.try,"+fault+",a1.try")
+		require.NoError(t, err)
+		require.Equal(t, verdict.Holds, found.Verdict, "%s", found)
 	}
 }
 
