@@ -85,7 +85,8 @@
 //
 // If all races run in real time, the judge tries neither other interleavings nor the general rules. Four fixed races then
 // replace the generated sequences of calls: failed-unlock, try-after-loss, use-after-loss (with an "unlock" after the
-// loss) and two-ttls. They also do for a reentrant lock that ends its lease by its own clock.
+// loss) and two-ttls. They also do for a reentrant lock that ends its lease by its own clock. None of them has a late request, an
+// error reply or a long idle time.
 //
 // # Programs that are not judged
 //

@@ -78,9 +78,9 @@ func TestJudgeNamesTheCauseOfSkippedSteps(t *testing.T) {
 	golden.Require(t, "skipped-steps", ofLock+"\n"+ofProgram)
 }
 
-// The embedded Redis may not support a command of the lock, while the server of REDIS_URL does.
 var runWithTwoHolders = &verdict.Report{Trace: trace.Trace{{Believe: "AB"}}}
 
+// The embedded Redis may not support a command of the lock, while the server of REDIS_URL does.
 func TestJudgeShowsVerdictsOfTheServerOnly(t *testing.T) {
 	const reason = "the simulation does not support FCALL"
 	lock := userlock.Lock{Folder: "mine"}

@@ -154,7 +154,7 @@ func TestAdviceNamesThePartOfTheLesson(t *testing.T) {
 		lock, race, command string
 	}{
 		{"waits", "lost-reply", "make stage4 SHOW=more"},
-		{"waits", "wait-budget", "make stage4 SHOW=more"},
+		{"waits; polls fast", "wait-budget", "make stage4 SHOW=more"},
 		{"waits; never tries again", "handoff", "make stage4"},
 	} {
 		c := Conclusion{Verdict: verdict.Broken, Violations: []Finding{resultOf(t, test.lock, test.race, "")}}

@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"slices"
 	"strings"
 
 	"redislocklab/simulations/contract"
@@ -31,11 +32,17 @@ func (s *session) allSteps() (steps []step) {
 			steps = append(steps, s.raceStep(race.Name))
 		}
 	}
+	var exploration, calls []step
 	if s.RealTime == "" {
-		steps = append(steps, step{explorationOf(s.Bounds), s.exploreAllBreaks})
+		exploration = []step{{explorationOf(s.Bounds), s.exploreAllBreaks}}
 	}
 	if s.Length > 0 {
-		steps = append(steps, s.kind.sequenceSteps()...)
+		calls = s.kind.sequenceSteps()
+	}
+	if s.StopsEarly { // the sequences are faster, and may make the exploration unnecessary
+		steps = slices.Concat(steps, calls, exploration)
+	} else {
+		steps = slices.Concat(steps, exploration, calls)
 	}
 	steps = append(append(steps, s.kind.realTimeSteps()...), s.ruleSteps()...)
 	if s.Remaining > 0 {

@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/printable"
+	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -246,7 +247,7 @@ func (f Finding) Failure() string {
 	return strings.TrimSpace(f.Message)
 }
 
-// Remark explains what may surprise in a run: a late request, a Lock that gives up, or an Unlock that fails and is not
+// Remark explains what may surprise in a run: a late request, a counter that has expired, a Lock that gives up, or an Unlock that fails and is not
 // repeated, that has no acquisition, or that has the context of the wait, which looks as if the simulator had ended it.
 // It is "" for other runs.
 func (f Finding) Remark() string {
@@ -257,6 +258,9 @@ func (f Finding) Remark() string {
 	if f.renewalCreatesKey() {
 		return i18n.Text("A renewal has arrived late, and has created the key again. " +
 			"It must extend the lease only if the key exists and still has its owner token.")
+	}
+	if f.Invariant == judge.Fenced && f.Run != nil && sequences.HasYear(f.Run.Schedule) {
+		return i18n.Text("The fencing token has begun again while the lock was idle. Its counter must stay for ever, without a TTL.")
 	}
 	if f.renewsAfterFailedUnlock() {
 		return i18n.Text("Unlock has failed, and the watchdog goes on renewing the lock. " +
