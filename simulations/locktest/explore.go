@@ -16,6 +16,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/internal/schedule"
 )
 
@@ -56,7 +57,7 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	case !result.Covers(s.Bounds):
 		t.Fatal(describeStop(result, s.Bounds))
 	case s.schedule != "":
-		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + drawing.Rows(result.Trace, logColumns))
+		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + timeline(result))
 	default:
 		t.Log(describePass(result, triedBounds(result, s.Bounds)) + "\n" + describeOmissions(result, s.Bounds))
 		if s.Expiries > 0 && !result.Expired {
@@ -115,9 +116,13 @@ const logColumns = 72
 // ownFrames matches the lines of the explorer in the stack that testify prints.
 var ownFrames = regexp.MustCompile(`(?m)^[ \t]+.*(/simulations/(internal/\w+/[a-z]+|locktest/explore)\.go|runtime/asm_\w+\.s):\d+\n`)
 
+func timeline(result appcheck.Result) string {
+	return drawing.Rows(meaning.WithoutLockDetails(result.Trace), logColumns)
+}
+
 func describeFailure(result appcheck.Result, call call) string {
 	message := strings.Trim(ownFrames.ReplaceAllString(result.Failure, ""), "\n")
-	text := message + "\n\n" + drawing.Rows(result.Trace, logColumns) + "\n"
+	text := message + "\n\n" + timeline(result) + "\n"
 	if result.MapOrder != "" {
 		text += drawing.Fill(logColumns, i18n.Sprintf(mapOrder, result.MapOrder))
 	} else if strings.HasSuffix(result.Schedule, schedule.RetrySuffix) {

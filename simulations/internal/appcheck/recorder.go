@@ -2,12 +2,10 @@ package appcheck
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/meaning"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
 	"redislocklab/simulations/trace"
@@ -162,27 +160,7 @@ func (r *recorder) withSources() trace.Trace {
 		}
 	}
 	sim.NameScripts(r.trace)
-	return withoutLateStarts(withoutLockDetails(r.trace))
-}
-
-// withoutLockDetails omits what only concerns the inside of the lab's own locks: the renewals that a watchdog does not
-// send, and the expiry of their additional keys.
-func withoutLockDetails(all trace.Trace) (kept trace.Trace) {
-	isInner := map[string]bool{}
-	for _, e := range all {
-		explained, known := meaning.Explain(e)
-		c := explained.Command
-		if known && strings.HasPrefix(c.Name, "eval") && len(c.Args) > 3 {
-			for _, arg := range c.Args[3:] {
-				isInner[arg] = strings.HasPrefix(arg, c.Args[2]+":") // after the script and the number of keys
-			}
-		}
-		unsentRenewal := known && e.Kind == trace.NotSent && c.Script == "extend.lua"
-		if !unsentRenewal && !(e.Kind == trace.KeyExpired && isInner[e.Call]) {
-			kept = append(kept, e)
-		}
-	}
-	return kept
+	return withoutLateStarts(r.trace)
 }
 
 // withoutLateStarts omits the pause of a process that has not begun, if another process is paused midway for all that

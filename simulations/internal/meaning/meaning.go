@@ -151,3 +151,24 @@ func scriptOf(c trace.Command) (s script, found bool) {
 }
 
 func sha(text string) string { return fmt.Sprintf("%x", sha1.Sum([]byte(text))) }
+
+// WithoutLockDetails omits what only concerns the inside of the lab's own locks: the renewals that a watchdog does not
+// send, and the expiry of their additional keys.
+func WithoutLockDetails(all trace.Trace) (kept trace.Trace) {
+	isInner := map[string]bool{}
+	for _, e := range all {
+		explained, known := Explain(e)
+		c := explained.Command
+		if known && strings.HasPrefix(c.Name, "eval") && len(c.Args) > 3 {
+			for _, arg := range c.Args[3:] {
+				isInner[arg] = strings.HasPrefix(arg, c.Args[2]+":") // after the script and the number of keys
+			}
+		}
+		unsentRenewal := known && e.Kind == trace.NotSent && c.Script == "extend.lua"
+		innerExpiry := e.Kind == trace.KeyExpired && isInner[e.Call]
+		if !unsentRenewal && !innerExpiry {
+			kept = append(kept, e)
+		}
+	}
+	return kept
+}

@@ -48,7 +48,6 @@ package shopcheck
 import (
 	"context"
 	"errors"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -149,19 +148,14 @@ func Report(r appcheck.Result, err error) verdict.Report {
 // withoutLockDetails keeps only the first key of each script, and omits the renewals that a paused watchdog does not
 // send and the expiry of a lock's additional keys, because the shop is not about the inside of a lock.
 func withoutLockDetails(tr trace.Trace) trace.Trace {
+	tr = meaning.WithoutLockDetails(tr)
 	const kept = 3 // the script, the number of keys, and the first key
 	for i := range tr {
 		if c := &tr[i].Command; strings.HasPrefix(c.Name, "eval") {
 			c.Args = c.Args[:min(kept, len(c.Args))]
 		}
 	}
-	return slices.DeleteFunc(tr, func(e trace.Event) bool {
-		if e.Kind == trace.KeyExpired {
-			return strings.HasPrefix(e.Call, "lock:{") && strings.Contains(e.Call, "}:")
-		}
-		explained, _ := meaning.Explain(e)
-		return e.Kind == trace.NotSent && explained.Command.Script == "extend.lua"
-	})
+	return tr
 }
 
 func (s Situation) program(h Handler) appcheck.Program {
