@@ -2,6 +2,7 @@ package appcheck
 
 import (
 	"context"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -80,17 +81,17 @@ func TestPeriodicWorkMeetsInEveryOrder(t *testing.T) {
 		"Step": func(ctx context.Context, _ *redis.Client) { Step(ctx, "work") },
 	} {
 		result := explore(t, func(run *Run) {
-			inside := 0
+			var inside atomic.Int32
 			every := func(period time.Duration) function {
 				return func(ctx context.Context, client *redis.Client) {
 					for range 7 {
 						time.Sleep(period)
 						step(ctx, client)
-						if inside++; inside > 1 {
+						if inside.Add(1) > 1 {
 							run.Fail("two at once")
 						}
 						step(ctx, client)
-						inside--
+						inside.Add(-1)
 					}
 				}
 			}
