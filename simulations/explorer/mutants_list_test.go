@@ -136,6 +136,8 @@ var mutants = []mutant{
 	{"a grant that came too late", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
 		{"lock.go", "!lease.valid()", "false"},
 		{"attempt.go", "case !lease.valid():", "case false:"},
+		// Harmless by itself. Without it, the Context would end at the instant of the return, and the holder counts as told.
+		{"renew.go", "time.Until(lease.sent.Add(lease.ttl/3))", "max(time.Until(lease.sent.Add(lease.ttl/3)), time.Millisecond)"},
 	}},
 	{"a late request shortens the next lease", 5, judge.OwnerOnly, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"lock.lua", "if not owner or redis.call('PTTL', KEYS[1]) < ttl then", "if true then"},

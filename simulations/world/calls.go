@@ -126,7 +126,8 @@ func (a *Actor) runLock(t *sim.RunToken, method string, call func() (result stri
 	return sent
 }
 
-// enter begins the critical section, unless the Context of the lock has ended already.
+// enter begins the critical section, unless the Context of the lock has ended already. That includes a timer or a
+// goroutine that ends it at the instant of the return, because their order would differ from run to run.
 func (a *Actor) enter() {
 	a.acquired = true
 	a.process.AddToHistory(a.world.now(), "", "inside")
