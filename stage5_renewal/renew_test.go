@@ -223,3 +223,19 @@ func TestDeadConnection(t *testing.T) {
 		require.NoError(t, other.Unlock(t.Context()))
 	})
 }
+
+// The replies to two renewals arrive in the wrong order. The later lease must still count.
+func TestOvertakenReplyDoesNotShortenTheLease(t *testing.T) {
+	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+		l, wire := holder(t, connect)
+		stop := wire.HoldReply()
+		<-stop.Reached
+		time.Sleep(ttl / 2) // the second renewal succeeds
+		stop.Go()
+		wire.Cut()
+		time.Sleep(ttl * 2 / 3) // the first renewal's lease has expired
+		require.NoError(t, l.Context().Err())
+		wire.Mend()
+		require.NoError(t, l.Unlock(t.Context()))
+	})
+}

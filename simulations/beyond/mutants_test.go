@@ -82,11 +82,11 @@ func newSuite(t *testing.T) *suite {
 	return &suite{t: t, folder: t.TempDir(), overlay: map[string]string{}}
 }
 
-// addCopy copies a lock, and the tests of pkg. "." has the tests that get the lock from package beyond.
+// addCopy copies a lock, and the tests of pkg. The tests in "." and ".." get the lock from package beyond.
 func (s *suite) addCopy(name, lock, pkg string) {
 	target := path.Join(suitePath, name)
 	imports := []string{strconv.Quote(path.Join(beyondPath, lock)), strconv.Quote(path.Join(target, lock))}
-	if pkg == "." {
+	if pkg == "." || pkg == ".." {
 		imports = append(imports, strconv.Quote(beyondPath), strconv.Quote(target))
 		s.copyFiles(".", name, false, imports)
 	}
@@ -115,6 +115,9 @@ func (s *suite) copyFiles(from, to string, tests bool, replace []string) {
 		}
 		text, err := os.ReadFile(filepath.Join(from, entry.Name()))
 		require.NoError(s.t, err)
+		if strings.HasPrefix(string(text), "package simulations\n") { // these tests need the unexported names of their package
+			continue
+		}
 		s.write(path.Join(to, name), strings.NewReplacer(replace...).Replace(string(text)))
 	}
 }

@@ -1,4 +1,4 @@
-package beyond_test
+package simulations_test
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package beyond_test
+package simulations_test
 
 import (
 	"context"
@@ -205,7 +205,7 @@ func TestClosedClientEndsAWatchdog(t *testing.T) {
 	})
 }
 
-func TestSlowWaiterJoinsTheQueue(t *testing.T) {
+func TestSlowWaiterJoinsAndLeavesTheQueue(t *testing.T) {
 	for _, ms := range []time.Duration{1, 99, 100, 101, 300} {
 		withEachLock(t, waitingLocks, ms*time.Millisecond, func(t *testing.T, p process) {
 			p.delayCommands(ms * time.Millisecond)
@@ -214,6 +214,7 @@ func TestSlowWaiterJoinsTheQueue(t *testing.T) {
 			require.NoError(t, p.waitBehind(t, 30*time.Second, time.Second))
 			require.EqualValues(t, 1, <-queued)
 			require.LessOrEqual(t, p.wire.Sent(), 10)
+			require.Zero(t, p.observer.Exists(t.Context(), orderKey+":waiters").Val(), "the holder has left the queue")
 			require.NoError(t, p.Unlock(t.Context()))
 		})
 	}
