@@ -1,4 +1,4 @@
-package beyond_test
+package simulations_test
 
 import (
 	"context"
@@ -87,4 +87,59 @@ func TestUnlockRepeatsTheReleaseOfAnAbandonedWait(t *testing.T) {
 		require.NoError(t, p.Unlock(t.Context()))
 		require.Zero(t, p.observer.Exists(t.Context(), orderKey).Val())
 	})
+}
+
+// errorReply is an error reply from Redis.
+type errorReply string
+
+func (e errorReply) Error() string { return string(e) }
+func (errorReply) RedisError()     {}
+
+// rejectFor makes Redis reply to every command with an error for the given time.
+func (p process) rejectFor(d time.Duration, reply errorReply) {
+	until := time.Now().Add(d)
+	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		if time.Now().Before(until) {
+			return clienthook.Fail(cmds, reply)
+		}
+		return send(ctx, cmds)
+	}))
+}
+
+func TestLockRetriesTemporaryErrorsForOneTTL(t *testing.T) {
+	const ttl = 10 * time.Second
+	for _, reply := range []errorReply{
+		"LOADING Redis is loading the dataset in memory",
+		"READONLY You can't write against a read only replica.",
+		"CLUSTERDOWN The cluster is down",
+		"MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.",
+		"NOREPLICAS Not enough good replicas to write.",
+	} {
+		withEachLock(t, waitingLocks, "short/"+reply, func(t *testing.T, p process) {
+			p.rejectFor(ttl-time.Second, reply)
+			require.NoError(t, p.Locker.(locks.Waiter).Lock(t.Context(), ttl))
+			require.NoError(t, p.Unlock(t.Context()))
+		})
+		withEachLock(t, waitingLocks, "long/"+reply, func(t *testing.T, p process) {
+			began := time.Now()
+			p.rejectFor(time.Hour, reply)
+			require.ErrorIs(t, p.Locker.(locks.Waiter).Lock(t.Context(), ttl), reply)
+			require.WithinDuration(t, began.Add(ttl), time.Now(), 100*time.Millisecond)
+		})
+	}
+}
+
+func TestLockGivesUpAtOnceIfItIsNotAllowed(t *testing.T) {
+	for _, reply := range []errorReply{
+		"WRONGPASS invalid username-password pair or user is disabled.",
+		"NOAUTH Authentication required.",
+		"NOPERM this user has no permissions to run the 'evalsha' command",
+	} {
+		withEachLock(t, waitingLocks, reply, func(t *testing.T, p process) {
+			began := time.Now()
+			p.rejectFor(time.Hour, reply)
+			require.ErrorIs(t, p.Locker.(locks.Waiter).Lock(t.Context(), time.Minute), reply)
+			require.Zero(t, time.Since(began))
+		})
+	}
 }

@@ -10,17 +10,24 @@ import (
 )
 
 var (
-	// ErrNotAcquired is returned by WithLock when another process holds the lock. The work was not called.
+	// ErrNotAcquired is returned by WithLock if another process held the lock
+	// when Redis last replied. That call of WithLock did not call its work.
+	// A waiter can sleep for ten seconds between requests, so the lock may have
+	// become free since then, or Redis may have failed.
 	ErrNotAcquired = errors.New("lock: not acquired, another process holds it")
-	// ErrNotReleased is returned by WithLock when the release fails after the work. The lock is no
-	// longer renewed, so its lease ends by itself.
+	// ErrNotReleased is returned by WithLock if the release fails. The lock is
+	// no longer renewed, so it expires by itself. The error says nothing about
+	// whether the work finished.
 	ErrNotReleased = errors.New("lock: not released")
 )
 
-// WithLock calls work while it holds the lock. It waits for the lock for
-// at most wait; 0 means one attempt. work must stop when its context ends.
-// If another process holds the lock, WithLock returns ErrNotAcquired. After
-// work, it joins its error with ErrLost and ErrNotReleased, if they apply.
+// WithLock calls work while it holds the lock, and returns work's error.
+// work must stop when its context is cancelled. WithLock waits for the lock
+// for at most wait; 0 means one attempt. If the lock was still busy when
+// Redis last replied, it returns ErrNotAcquired.
+//
+// If the lock is lost or the release fails, WithLock joins work's error
+// with ErrLost or ErrNotReleased. Neither says whether the work finished.
 func WithLock(
 	ctx context.Context, client redis.UniversalClient, name string,
 	ttl, wait time.Duration, work func(context.Context) error,
@@ -29,7 +36,11 @@ func WithLock(
 	if err := lock.acquireWithin(ctx, ttl, wait); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, lock.releaseAfterWork(ctx)) }()
+	defer func() {
+		if lockErr := lock.releaseAfterWork(ctx); lockErr != nil {
+			err = errors.Join(err, lockErr)
+		}
+	}()
 
 	workCtx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -38,8 +49,7 @@ func WithLock(
 	return work(workCtx)
 }
 
-// acquireWithin returns nil if the lock is ours. A wait includes the time of the requests, so it
-// must be longer than a round trip. With a wait of 0, only ctx and the client's timeouts limit it.
+// acquireWithin returns nil if the lock is ours.
 func (l *Lock) acquireWithin(ctx context.Context, ttl, wait time.Duration) (err error) {
 	switch {
 	case wait < 0:
@@ -49,7 +59,7 @@ func (l *Lock) acquireWithin(ctx context.Context, ttl, wait time.Duration) (err 
 	default:
 		err = l.acquireOrWait(ctx, ttl, wait)
 	}
-	if errors.Is(err, ErrLost) { // from WithLock, that would mean that the work was called
+	if errors.Is(err, ErrLost) { // from WithLock, that would mean that the work was started
 		return errors.Join(errLateReply, ctx.Err())
 	}
 	return err
@@ -75,6 +85,15 @@ func (l *Lock) acquireOrWait(ctx context.Context, ttl, wait time.Duration) error
 	return err
 }
 
+// noteReply records what a request has revealed about the other holder.
+func (lease *leaseInfo) noteReply(retryIn time.Duration, err error) {
+	if err != nil {
+		lease.busyUntil.Store(nil)
+	} else if retryIn > 0 {
+		lease.busyUntil.Store(new(time.Now().Add(retryIn)))
+	}
+}
+
 // isKnownToBeBusy reports whether Redis has said that another process holds the lock, and has
 // neither failed nor fallen silent since. A waiter asks again when the other lease ends, and
 // Redis gets a second to reply.
@@ -87,7 +106,6 @@ func (l *Lock) isKnownToBeBusy() bool {
 }
 
 // releaseAfterWork unlocks, even if ctx has ended, and returns what the result means for the work.
-// With a silent server, that takes as long as the client's timeouts allow.
 func (l *Lock) releaseAfterWork(ctx context.Context) error {
 	err := l.Unlock(ctx)
 	switch {

@@ -190,6 +190,34 @@ func TestWaitOnAFullServer(t *testing.T) {
 	}
 }
 
+// These replies come from a command inside lock.lua, so the server adds the script's name to them.
+func TestLockWaitsUntilTheServerAcceptsWrites(t *testing.T) {
+	t.Parallel()
+	for reply, commands := range map[string]func(other *realredis.Server) (refuse, accept []any){
+		"READONLY": func(other *realredis.Server) (refuse, accept []any) {
+			return []any{"REPLICAOF", "127.0.0.1", other.Port}, []any{"REPLICAOF", "NO", "ONE"}
+		},
+		"NOREPLICAS": func(*realredis.Server) (refuse, accept []any) {
+			return []any{"CONFIG", "SET", "min-replicas-to-write", 1}, []any{"CONFIG", "SET", "min-replicas-to-write", 0}
+		},
+	} {
+		t.Run(reply, func(t *testing.T) {
+			t.Parallel()
+			ctx, client := t.Context(), autoClose(t, realredis.Start(t).Client())
+			refuse, accept := commands(realredis.Start(t))
+			require.NoError(t, client.Do(ctx, refuse...).Err())
+			lock := blocking.New(client, "order")
+			_, err := lock.TryLock(ctx, time.Minute)
+			require.ErrorContains(t, err, reply)
+			acquired := lockAsync(lock, time.Minute)
+			time.Sleep(2 * time.Second) // longer than the client's own retries
+			require.NoError(t, client.Do(ctx, accept...).Err())
+			require.NoError(t, await(acquired))
+			require.NoError(t, lock.Unlock(ctx))
+		})
+	}
+}
+
 // Since stage 4, each release leaves a receipt in Redis for one TTL.
 func TestMemoryOfReceipts(t *testing.T) {
 	t.Parallel()

@@ -116,10 +116,6 @@ type leaseInfo struct {
 	sent    time.Time             // just before the last request, or the last successful renewal
 	lastErr atomic.Pointer[error] // why a waiter has no reply from Redis; nil after a reply
 
-	// busyUntil is when the other holder's lease ends, if Redis's latest answer to a waiter was that
-	// the lock is held. Only WithLock of stage 5 reads it.
-	busyUntil atomic.Pointer[time.Time]
-
 	// abandoned is true after Lock has given up and sent a release. That can still arrive, and
 	// would delete a new key with the same token.
 	abandoned bool
@@ -144,10 +140,16 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // Lock waits for the lock and acquires it like TryLock. The wait ends with ctx, and only ctx
 // limits its time. Errors: those of TryLock.
 //
-// If a request fails, or its reply comes after the lease, Lock asks again. It gives up when at
-// least three requests in a row have failed, and one ttl has passed since the first. Each can last
-// as long as the client's timeouts allow, by default five seconds or more. If ctx ends meanwhile,
-// Lock joins both errors. A pause just before it returns can still end the lease: that is ErrLost.
+// If a request fails or its reply comes after the lease has expired, Lock tries
+// again. It gives up once at least three requests in a row have failed and one
+// ttl has passed since the first. That includes the replies LOADING, READONLY,
+// CLUSTERDOWN, MASTERDOWN and NOREPLICAS. If Redis rejects the first request
+// for another reason, such as a wrong password, Lock gives up at once.
+//
+// A request can last as long as the client's timeouts allow, by default five
+// seconds or more. If ctx is cancelled after a failed request, Lock joins both
+// errors. It returns ErrLost if the lease expires during a pause just before
+// it returns.
 //
 // When Lock gives up, or acquires the lock after ctx has ended, it tries once to release the key.
 // If this release is lost, or overtaken on the network, the key stays for one ttl.

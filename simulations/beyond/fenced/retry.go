@@ -30,28 +30,34 @@ func (p *retryPolicy) afterRefusal(retryIn time.Duration, subscribed bool) time.
 	p.retried = true
 	p.failures = 0
 	p.lease.lastErr.Store(nil)
-	p.lease.busyUntil.Store(new(time.Now().Add(retryIn)))
 	if !subscribed { // not yet, or it is not permitted: no release wakes us
-		retryIn = min(retryIn, p.lease.ttl/10)
+		retryIn = min(retryIn, p.lease.ttl/10, time.Second)
 	}
 	return min(retryIn, maxSleep)
 }
 
-// afterFailure records a request that has failed, or whose reply came after the lease, and reports
-// whether the wait ends. It does if Redis rejects the first request, if the client is closed, or
-// if at least minFailures requests in a row have failed, and one TTL has passed since the first.
-// Otherwise the next request finds out whether Redis executed this one.
+// afterFailure records a request that failed or whose reply came after the
+// lease had expired, and reports whether the waiter should give up. Lock's
+// comment has the rules. If the waiter goes on, its next request finds out
+// whether Redis executed this one.
 func (p *retryPolicy) afterFailure(started time.Time, err error) (giveUp bool) {
 	if p.failures == 0 {
 		p.failingSince = started
 	}
 	p.failures++
-	rejected := !p.retried && errors.As(err, new(redis.Error))
+	rejected := !p.retried && errors.As(err, new(redis.Error)) && !isTemporary(err)
 	exhausted := p.failures >= minFailures && time.Since(p.failingSince) >= p.lease.ttl
 	p.retried = true
 	p.lease.lastErr.Store(&err)
-	p.lease.busyUntil.Store(nil)
 	return rejected || exhausted || errors.Is(err, redis.ErrClosed)
+}
+
+// isTemporary reports whether err is a reply that Redis gives only for a
+// while, such as during a restart or a failover.
+func isTemporary(err error) bool {
+	return redis.IsLoadingError(err) || redis.IsReadOnlyError(err) ||
+		redis.IsClusterDownError(err) || redis.IsMasterDownError(err) ||
+		redis.IsNoReplicasError(err)
 }
 
 // retryDelay is the time between a failed command and its repetition.
