@@ -21,6 +21,19 @@ func buildReport(
 	return renewal.WithLock(ctx, client, "report", ttl, wait, work)
 }
 
+// tryReport also reports whether work finished, which err cannot tell.
+func tryReport(
+	ctx context.Context, client *redis.Client,
+	work func(context.Context) error,
+) (finished bool, err error) {
+	err = buildReport(ctx, client, func(ctx context.Context) error {
+		err := work(ctx)
+		finished = err == nil
+		return err
+	})
+	return finished, err
+}
+
 func ExampleWithLock() {
 	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
 	if err != nil {

@@ -110,8 +110,10 @@ func (lease *leaseInfo) grant(sent time.Time) bool {
 	return lease.valid()
 }
 
-// ErrLost is the cause with which Context ends when the lease could not be renewed. TryLock and
-// Lock return it if the lease has ended before they could return.
+// ErrLost is the cause with which Context is cancelled when the lease could
+// not be renewed. TryLock and Lock return it if the lease expired before they
+// could return. From WithLock, it means that another process may have worked
+// at the same time. It says nothing about whether the work finished.
 var ErrLost = errors.New("lock: lost, the lease could not be kept")
 
 // notHeldContext is the Context of a Lock that is not held.

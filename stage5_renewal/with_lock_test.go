@@ -3,6 +3,7 @@ package renewal_test
 import (
 	"context"
 	"errors"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -176,6 +177,9 @@ func TestWithLockOnABadDay(t *testing.T) {
 				require.Equal(t, test.work != nil, worked)
 				require.ElementsMatch(t, test.want, resultsIn(err), "%v", err)
 				require.LessOrEqual(t, time.Since(start), test.took)
+				if slices.Equal(test.want, []error{errWork}) {
+					require.Same(t, errWork, err, "the work's error is not wrapped")
+				}
 
 				if errors.Is(err, renewal.ErrNotReleased) {
 					time.Sleep(2 * time.Millisecond)
@@ -241,4 +245,29 @@ func TestWorkHasTheDeadlineOfTheCaller(t *testing.T) {
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.Equal(t, want, time.Now())
 	})
+}
+
+// Finished and unfinished work can give the same errors, but the lesson's tryReport tells them apart.
+func TestCallerKeepsTheResultOfItsWork(t *testing.T) {
+	faults := map[error]func(c call){
+		renewal.ErrLost:        func(c call) { c.observer.Del(c.t.Context(), "lock:{report}") },
+		renewal.ErrNotReleased: func(c call) { c.wire.Cut() },
+	}
+	for want, fault := range faults {
+		for _, finishes := range []bool{true, false} {
+			embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+				client := connect().(*redis.Client)
+				c := call{t: t, wire: contract.NewWire(t, client), observer: connect()}
+				finished, err := tryReport(t.Context(), client, func(ctx context.Context) error {
+					fault(c)
+					if finishes {
+						return nil
+					}
+					return untilItsContextEnds(ctx)
+				})
+				require.ErrorIs(t, err, want)
+				require.Equal(t, finishes, finished)
+			})
+		}
+	}
 }
