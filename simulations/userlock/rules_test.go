@@ -15,7 +15,6 @@ import (
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
-	"redislocklab/simulations/internal/labrules"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -63,7 +62,7 @@ func TestEveryRuleRecordsItsCalls(t *testing.T) {
 	subject := locks.Subject{Name: "panicsAtOnce", New: func(client redis.UniversalClient, name string) locks.Locker {
 		return panicsAtOnce{simulations.Stages()[4].New(client, name).(locks.LossNotifier)}
 	}}
-	for _, rule := range slices.Concat(contract.Rules(subject), contract.HandoffRules(), labrules.Renewal.([]contract.Rule)) {
+	for _, rule := range slices.Concat(contract.Rules(subject), contract.HandoffRules(), contract.RenewalRules()) {
 		require.Regexp(t, `ock\(\)`, problemOf(t, rule, subject).Calls, rule.Name)
 	}
 }
@@ -126,6 +125,8 @@ func TestEveryRuleHasItsOwnSchedule(t *testing.T) {
 			names[schedule] = rule.Name
 		}
 	}
+	require.Contains(t, names, ruleSchedule(ruleNoConnection))
+	require.Contains(t, names, ruleSchedule(ruleEndsAtUnlock))
 	for name := range solutionByRule {
 		require.Contains(t, names, ruleSchedule(name))
 	}
