@@ -27,6 +27,7 @@ type WalletTx interface {
 	// RemoveOrder deletes an order, if it is stored.
 	RemoveOrder(ctx context.Context, id string) (removed bool, err error)
 	// Debit subtracts the amount from the balance. If that is too low, it returns ErrNoFunds instead.
+	// It rejects a negative amount with a different error.
 	Debit(ctx context.Context, amount int) error
 	// Credit adds the amount to the balance.
 	Credit(ctx context.Context, amount int) error

@@ -2,6 +2,7 @@ package shopcheck
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -202,7 +203,12 @@ func (tx *walletTx) setOrder(ctx context.Context, description, unmet, id string,
 	})
 }
 
+var errNegativeAmount = errors.New("the amount is negative")
+
 func (tx *walletTx) Debit(ctx context.Context, amount int) error {
+	if amount < 0 {
+		return errNegativeAmount
+	}
 	return tx.addToBalance(ctx, i18n.Sprintf("debit %d", amount), -amount)
 }
 

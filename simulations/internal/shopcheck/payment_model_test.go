@@ -3,6 +3,7 @@ package shopcheck
 import (
 	"context"
 	"errors"
+	"math"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -70,5 +71,23 @@ func TestAddOrderWaitsForAnOpenTransaction(t *testing.T) {
 			}))
 			require.Equal(t, time.Second, time.Since(begin), name)
 		})
+	}
+}
+
+// The module postgres has the same cases for a real database.
+func TestDebitTakesOnlyAmountsFromZeroToTheBalance(t *testing.T) {
+	for amount, want := range map[int]error{
+		math.MinInt: errNegativeAmount, -1000: errNegativeAmount, -1: errNegativeAmount,
+		0: nil, 100: nil, 101: shop.ErrNoFunds,
+	} {
+		w := &wallet{balance: 100, orders: map[string]bool{}, locks: map[string]*walletTx{}}
+		err := w.Transaction(t.Context(), func(tx shop.WalletTx) error { return tx.Debit(t.Context(), amount) })
+		require.ErrorIs(t, err, want, amount)
+		require.Equal(t, amount > 100, errors.Is(err, shop.ErrNoFunds), amount)
+		if err == nil {
+			require.Equal(t, 100-amount, w.balance)
+		} else {
+			require.Equal(t, 100, w.balance, amount)
+		}
 	}
 }
