@@ -29,10 +29,13 @@
 // node, it refuses the script with TRYAGAIN, and run repeats it for one TTL at most (cluster.go).
 // The braces in lock:{name} are a hash tag, which keeps all these keys in one slot.
 //
-// After a failover, a Cluster client of go-redis sends commands to the dead primary for up to a
-// minute; a shorter ClusterStateReloadInterval reduces that. It ignores MaxRetries: -1, and sends
-// a command again up to MaxRedirects times. Do not set that to -1, or the client cannot find a slot
-// that has moved. If the client reads from replicas, a release may wake more than one waiter.
+// After a failover, a Cluster client of go-redis 9.22 sends commands to the dead primary for up to a
+// minute, so set ClusterStateReloadInterval to one second. Lock retries after CLUSTERDOWN for as
+// long as after a network error.
+//
+// The client ignores MaxRetries: -1 and sends a command again up to MaxRedirects times. Do not set
+// that to -1, or the client cannot find a slot that has moved. If the client reads from replicas, a
+// release may wake more than one waiter.
 //
 // # Connections and proxies
 //
@@ -41,10 +44,10 @@
 // PoolSize and MaxActiveConns do not limit the connections of subscriptions. To open one, go-redis
 // sends HELLO and two CLIENT SETINFO, which DisableIdentity avoids, and then a PING every 3 seconds.
 //
-// A waiter without a confirmed subscription polls every tenth of its TTL. That happens if the
-// connection hangs, if the user has no permission for the channel, or if a proxy closes the
-// connection on SUBSCRIBE. Behind such a proxy, the client also reconnects about ten times per
-// second while it waits, so connect to Redis directly if you can.
+// A waiter without a confirmed subscription polls every tenth of its TTL, and at least once a
+// second. That happens if the connection hangs, if the user has no permission for the channel, or if
+// a proxy closes the connection on SUBSCRIBE. Behind such a proxy, the client also reconnects about
+// ten times per second while it waits, so connect to Redis directly if you can.
 //
 // On a slow network, a command can outlast the deadline of its context, unless the client has
 // ContextTimeoutEnabled. The lab's simulated network does not distinguish the two settings.

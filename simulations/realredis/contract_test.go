@@ -11,7 +11,6 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -172,11 +171,7 @@ func TestContractWithSentinel(t *testing.T) {
 
 // documentedRights returns the permissions that redis-configuration.md recommends.
 func documentedRights(t *testing.T) string {
-	readme, err := os.ReadFile("../docs/redis-configuration.md")
-	require.NoError(t, err)
-	line := regexp.MustCompile(`(?m)^    ACL SETUSER locker on >password (.*)$`).FindSubmatch(readme)
-	require.NotNil(t, line, "redis-configuration.md has no such line")
-	return string(line[1])
+	return documented(t, `(?m)^    ACL SETUSER locker on >password (.*)$`)
 }
 
 func TestContractWithMinimalRights(t *testing.T) {
