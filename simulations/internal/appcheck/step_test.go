@@ -4,6 +4,8 @@ import (
 	"context"
 	"database/sql"
 	sqldriver "database/sql/driver"
+	"go/build"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -106,13 +108,32 @@ func TestTransactionsOfDatabaseSQL(t *testing.T) {
 	}
 }
 
+// When the context of a transaction is cancelled, database/sql waits for the running statement. Go 1.26 waits with a
+// mutex, which stops the simulated clock, so Explore must refuse the program. Go 1.27 waits with a sync.Cond, which lets
+// the clock advance, so Explore must run it.
 func TestDriverThatIgnoresItsContext(t *testing.T) {
-	testlevel.Normal(t)
+	stopsClock := !slices.Contains(build.Default.ReleaseTags, "go1.27")
+	if stopsClock {
+		testlevel.Normal(t) // it takes real time to notice that the clock has stopped
+	}
 	sleeps := fakeSQL{exec: func(context.Context, string) error {
 		time.Sleep(time.Second)
 		return nil
 	}}
 	fails := func(run *Run, _ int) { run.Fail("early") }
 	require.Contains(t, explore(t, transactions(sleeps, 0, fails), within(0, 0)).Failure, "early")
-	requireRefusal(t, blockedRollback, transactions(sleeps, time.Millisecond, fails), within(0, 0))
+
+	if stopsClock {
+		requireRefusal(t, blockedRollback, transactions(sleeps, time.Millisecond, fails), within(0, 0))
+		return
+	}
+	require.Contains(t, explore(t, transactions(sleeps, time.Millisecond, fails), within(0, 0)).Failure, "early")
+
+	var commits atomic.Int32
+	sleeps.commit = func() error {
+		commits.Add(1)
+		return nil
+	}
+	require.Empty(t, explore(t, transactions(sleeps, time.Millisecond, func(*Run, int) {}), within(0, 0)).Failure)
+	require.Zero(t, commits.Load(), "every transaction outlasts its deadline")
 }
