@@ -39,11 +39,13 @@ export GOFLAGS := -gcflags=all=-dwarf=false '-gcflags=github.com/redis/...=-dwar
 export GOGC ?= 400
 endif
 
-# Values reach the lab through the environment, so that make neither quotes nor prints them. Only a name with a hyphen
-# cannot be exported.
+# Values reach the lab through the environment, so that make neither quotes nor prints them. A shell cannot read a name
+# with a hyphen, so such a variable is exported under another name.
 shell-quote = '$(subst ','\'',$1)'
-name-and-value = $(if $(findstring -,$1),$(call shell-quote,$1=$($1)),"$1=$$$1")
-typed-variables = $(foreach any-name,$(.VARIABLES),$(if $(filter command,$(origin $(any-name))),$(call name-and-value,$(any-name))))
+shell-name = $(subst -,_HYPHEN_,$1)
+typed-names := $(foreach any-name,$(.VARIABLES),$(if $(filter command,$(origin $(any-name))),$(any-name)))
+$(foreach a-name,$(typed-names),$(if $(findstring -,$(a-name)),$(eval export $(call shell-name,$(a-name)) = $$($(a-name)))))
+typed-variables = $(foreach a-name,$(typed-names),"$(a-name)=$$$(call shell-name,$(a-name))")
 build-lab = sh simulations/locklab/build.sh $(LAB)
 run-lab = $(LAB) --make $(call shell-quote,$@) $(call shell-quote,$(MAKECMDGOALS)) $(strip $(typed-variables))
 

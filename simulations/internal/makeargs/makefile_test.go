@@ -144,6 +144,25 @@ func TestHelpNeedsNoBuild(t *testing.T) {
 	}
 }
 
+// make prints its recipes with -n, so they must contain no value, however its name is spelt.
+func TestRecipesContainNoValues(t *testing.T) {
+	for _, name := range []string{"REDIS_URL", "redis_url", "redis-url", "Redis-URL", "redisurl", "redis.url", "my-own-password", "my.own-password"} {
+		for _, goal := range []string{"race", "stage1", "peers", "dance"} {
+			line := fmt.Sprintf("make -n %s %s=redis://user:secret@redis.invalid", goal, name)
+			got := typeLine(t, line)
+			require.Contains(t, got.output, name+"=", line)
+			require.NotContains(t, got.output+got.messages, "secret", line)
+		}
+	}
+}
+
+// A shell cannot read a variable with a hyphen in its name, but the value must still reach the lab unchanged.
+func TestNamesWithHyphensKeepTheirValues(t *testing.T) {
+	const rule = "show: ; @printf '%s\\n' $(typed-variables) | grep -v ^MAKE | LC_ALL=C sort\n"
+	got := typeLine(t, `make show a-b_c=1 a_b-c=2 a_b_c=3 java-cp= redis-url="it's  #1 \$\$x *"`, rule)
+	require.Equal(t, result{output: "a-b_c=1\na_b-c=2\na_b_c=3\njava-cp=\nredis-url=it's  #1 $x *"}, got)
+}
+
 func TestMakeShowsNoPassword(t *testing.T) {
 	const url = "redis://user:secret@redis.invalid:6379"
 	for _, line := range []string{
