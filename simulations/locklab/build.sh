@@ -14,10 +14,18 @@ case $LAB_LANG in
 	;;
 esac
 
-# Go would find out itself that nothing has changed, but that takes a second.
+find_sources() { find go.mod go.sum stage* simulations -type d -name 'exercise*' -prune -o ! -name '*.md' "$@"; }
+
+# Go would find out itself that nothing has changed, but that takes a second. The time of the last status change also
+# reveals a file that was moved or unpacked with an old date.
 is_current() {
-	changed=$(find go.mod go.sum stage* simulations -type d -name 'exercise*' -prune -o -cnewer "$program" ! -name '*.md' -print) &&
-		[ -z "$changed" ]
+	if find go.mod -cnewer go.mod > /dev/null 2>&1; then
+		changed=$(find_sources -cnewer "$program" -print) && [ -z "$changed" ]
+	else
+		# busybox's find has no -cnewer. These times are whole seconds, so an equal one counts as a change.
+		changed=$(find_sources -exec stat -c %Z {} +) &&
+			[ "$(echo "$changed" | sort -n | tail -n 1)" -lt "$(stat -c %Y "$program")" ]
+	fi
 }
 
 if [ ! -e "$program" ]; then
