@@ -65,8 +65,11 @@ func replaySaved(t *testing.T, lock, promise, schedule string) string {
 	}
 	sum := crc32.NewIEEE()
 	for _, e := range run.Trace {
-		if e.Kind == trace.Carried {
+		switch {
+		case e.Kind == trace.Carried:
 			fmt.Fprintln(sum, e.Actor, e.Node, e.Command.Name, e.Command.Script, e.At.Milliseconds(), e.Owner)
+		case e.Kind == trace.Failed && e.Call == "Lock": // a retry inside Lock can send the same commands as a second call
+			fmt.Fprintln(sum, e.Actor, "failed", e.Call)
 		}
 	}
 	return fmt.Sprintf("%s/%08x", result, sum.Sum32())
