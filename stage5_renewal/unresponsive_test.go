@@ -66,6 +66,7 @@ func TestUnresponsiveServer(t *testing.T) {
 					cancel() // the release ignores this
 					return nil
 				})
+				t.Logf("WithLock returned after %v: %v", time.Since(start), err)
 				require.Error(t, err)
 				require.NotErrorIs(t, err, renewal.ErrNotAcquired)
 				require.Equal(t, test.want, time.Since(start).Truncate(time.Second))
