@@ -130,7 +130,7 @@ func Version(module string) string {
 	return version
 }
 
-// Versions returns the Go libraries and go-redis, each with its version: "bsm/redislock v0.9.4".
+// Versions returns the Go libraries and go-redis, each with its version: "bsm/redislock v0.10.0".
 func Versions() []string {
 	var list []string
 	for _, name := range []string{"bsm/redislock", "go-redsync/redsync/v4", "redis/go-redis/v9", "redis/rueidis"} {

@@ -15,7 +15,7 @@ type limitation struct {
 }
 
 const (
-	redislockSource = "https://github.com/bsm/redislock/blob/v0.9.4/"
+	redislockSource = "https://github.com/bsm/redislock/blob/v0.10.0/"
 	redsyncSource   = "https://github.com/go-redsync/redsync/blob/v4.18.1/"
 	distlock        = "https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/"
 	redissonDocs    = "https://redisson.pro/docs/data-and-services/locks-and-synchronizers/"
@@ -25,7 +25,7 @@ const (
 
 var limitations = []limitation{
 	{"redislock default", "handoff, wait-budget, holder-crash",
-		i18n.Mark("Without a RetryStrategy, it tries only once"), redislockSource + "redislock.go#L212-L215"},
+		i18n.Mark("Without a RetryStrategy, it tries only once"), redislockSource + "redislock.go#L289-L292"},
 	{"redsync default", "holder-crash",
 		i18n.Mark("It tries 32 times, unless you set WithTries"), redsyncSource + "redsync.go#L74-L77"},
 	{"redislock default", "overrun, partition",

@@ -163,10 +163,10 @@ func TestReferencedLines(t *testing.T) {
 		line         int
 		content      string
 	}{
-		{"github.com/bsm/redislock", "redislock.go", 25, "getrange"},
-		{"github.com/bsm/redislock", "redislock.go", 60, `if token == ""`},
-		{"github.com/bsm/redislock", "redislock.go", 214, "do not retry"},
-		{"github.com/bsm/redislock", "redislock.go", 222, "Token string"},
+		{"github.com/bsm/redislock", "obtain.lua", 18, "getrange"},
+		{"github.com/bsm/redislock", "redislock.go", 74, `if token == ""`},
+		{"github.com/bsm/redislock", "redislock.go", 291, "do not retry"},
+		{"github.com/bsm/redislock", "redislock.go", 299, "Token string"},
 		{"github.com/go-redsync/redsync/v4", "redsync.go", 75, "number of times"},
 		{"github.com/go-redsync/redsync/v4", "mutex.go", 49, "validity"},
 		{"github.com/go-redsync/redsync/v4", "mutex.go", 116, "n >= m.quorum"},
@@ -239,4 +239,14 @@ func TestRueidislockOnAServerWithAnotherTime(t *testing.T) {
 		require.Equal(t, both, taken)
 		require.NoError(t, a.Context().Err())
 	}
+}
+
+// Obtain reports the end of a wait as ErrNotObtained too, which TryLock takes for a busy lock.
+func TestCarefulRedislockReportsTheEndOfItsWait(t *testing.T) {
+	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+		require.True(t, contract.Takes(t, NewCarefulRedislock(connect(), "order"), time.Minute))
+		ctx, cancel := context.WithTimeout(t.Context(), 950*time.Millisecond)
+		defer cancel()
+		require.ErrorIs(t, NewCarefulRedislock(connect(), "order").Lock(ctx, time.Minute), context.DeadlineExceeded)
+	})
 }

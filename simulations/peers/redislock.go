@@ -62,7 +62,7 @@ func (r *CarefulRedislock) TryLock(ctx context.Context, ttl time.Duration) (bool
 func (r *CarefulRedislock) Lock(ctx context.Context, ttl time.Duration) error {
 	taken, err := r.obtain(ctx, ttl, r.Retry())
 	if err == nil && !taken {
-		err = redislock.ErrNotObtained
+		err = errors.Join(redislock.ErrNotObtained, ctx.Err())
 	}
 	return err
 }

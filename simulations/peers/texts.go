@@ -60,9 +60,9 @@ var goLegend = []note{
 var aboutExplorations = i18n.Mark("The explorer checks only the promise owner-only: two processes try once, work and unlock, and one lease can end early. Three servers give too many schedules for it, and it cannot use a real server.")
 
 // goFindings explains, from the code of each library, why it breaks in a race. Check these places again when a verdict
-// changes. The versions are redislock v0.9.4, redsync v4.18.1 and rueidislock v1.0.79.
+// changes. The versions are redislock v0.10.0, redsync v4.18.1 and rueidislock v1.0.79.
 var goFindings = []finding{
-	{"redislock", "lost-reply", i18n.Mark("Each Obtain creates a new token, and does not recognize the key of the last one (redislock.go:60-65).")},
+	{"redislock", "lost-reply", i18n.Mark("Each Obtain creates a new token, and does not recognize the key of the last one (redislock.go:74-79).")},
 	{i18n.Mark("redsync on 1 server"), "lost-reply", i18n.Mark("It releases its key after a failed attempt, but not if the wait has ended (mutex.go:121-127). Here, the wait of 950 ms ends before the read timeout of the client, because the simulator ignores ContextTimeoutEnabled.")},
 	{"redislock, redsync default, redsync on 1 server", "resent", i18n.Mark("A resent release finds no key, and returns an error although it worked.")},
 	{"redislock, redsync", "overrun, partition", i18n.Mark("Our functions hold without renewing: the context of the work ends before another process can acquire the lock. The work is cancelled, so dead-connection, which demands renewal, breaks.")},
