@@ -1,9 +1,10 @@
 package peers
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"math"
+	"math/rand/v2"
 	"time"
 
 	"github.com/bsm/redislock"
@@ -16,13 +17,24 @@ import (
 // simulations/docs/choosing-a-lock.md shows these functions for readers to copy, so they use nothing of the lab.
 // The tables of verdicts use the same options, except for clientOptions, which the simulator cannot apply.
 
+// errBusy means that the lock was held when Redis last replied,
+// and that work was not called.
+var errBusy = errors.New("the lock is busy")
+
 func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	lock, err := redislock.Obtain(waiting, client, key, ttl, &redislock.Options{
-		RetryStrategy: redislock.LinearBackoff(100 * time.Millisecond),
-	})
+	// The attempts get ctx, so that the timeout cannot hide their errors.
+	lock, err := redislock.Obtain(ctx, client, key, ttl, nil)
+	for errors.Is(err, redislock.ErrNotObtained) {
+		select {
+		case <-waiting.Done():
+			return cmp.Or(ctx.Err(), errBusy)
+		case <-time.After(100 * time.Millisecond):
+			lock, err = redislock.Obtain(ctx, client, key, ttl, nil)
+		}
+	}
 	if err != nil {
 		return err
 	}
@@ -45,24 +57,38 @@ func withRedislock(ctx context.Context, client redis.Scripter, key string,
 }
 
 func clientOptions(address string) *redis.Options {
-	// By default, go-redis ignores deadlines while it waits for a reply.
-	return &redis.Options{Addr: address, ContextTimeoutEnabled: true}
-}
-
-func mutexOptions(ttl time.Duration) []redsync.Option {
-	return []redsync.Option{
-		redsync.WithExpiry(ttl),
-		redsync.WithTries(math.MaxInt), // the default gives up after 32
+	return &redis.Options{
+		Addr: address,
+		// By default, go-redis ignores deadlines while it waits for a reply.
+		ContextTimeoutEnabled: true,
+		// More retries would hide "connection refused" behind a timeout.
+		DialerRetries: 1,
+		MaxRetries:    1,
 	}
 }
 
 func withRedsync(ctx context.Context, servers *redsync.Redsync, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
-	waiting, stop := context.WithTimeout(ctx, wait)
+	deadline := time.Now().Add(wait)
+	waiting, stop := context.WithDeadline(ctx, deadline)
 	defer stop()
-	mutex := servers.NewMutex(key, mutexOptions(ttl)...)
-	if err := mutex.LockContext(waiting); err != nil {
-		return err
+	mutex := servers.NewMutex(key, redsync.WithExpiry(ttl))
+	// LockContext would return the same error for every cause.
+	var cause error
+	for {
+		if err = mutex.TryLockContext(waiting); err == nil {
+			break
+		}
+		if errors.As(err, new(*redsync.ErrTaken)) {
+			cause = errBusy
+		} else if time.Now().Before(deadline) { // it was not cut short
+			cause = err
+		}
+		select {
+		case <-waiting.Done():
+			return cmp.Or(ctx.Err(), cause, err)
+		case <-time.After(50*time.Millisecond + rand.N(200*time.Millisecond)):
+		}
 	}
 	defer func() {
 		releasing, stop := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
@@ -89,30 +115,54 @@ func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 
 func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	key string, wait time.Duration, work func(context.Context) error) error {
-	// The lock ends with the context that acquires it. So ctx and the
-	// timeout may end that context only during the wait.
-	lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
-	defer end()
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	detach := context.AfterFunc(waiting, end)
-	held, release, err := locker.WithContext(lifetime, key)
-	if err == nil {
-		defer release()
-	}
-	if !detach() {
-		return waiting.Err()
-	}
-	if err != nil {
+	var held context.Context
+	var release context.CancelFunc
+	// A lock ends with the context that acquires it, so limit may
+	// cancel that context only during the call.
+	acquire := func(limit context.Context, lock func(context.Context,
+		string) (context.Context, context.CancelFunc, error)) (err error) {
+		lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
+		detach := context.AfterFunc(limit, end)
+		held, release, err = lock(lifetime, key)
+		if !detach() && err == nil {
+			release()
+			return limit.Err()
+		}
 		return err
+	}
+	// WithContext hides errors and can sleep forever after one. So it
+	// gets a second at a time, and TryWithContext reveals the cause.
+	for {
+		cause := acquire(ctx, locker.TryWithContext)
+		if cause == nil {
+			break
+		}
+		if errors.Is(cause, rueidislock.ErrNotLocked) {
+			cause = errBusy
+		}
+		round, stop := context.WithTimeout(waiting, time.Second)
+		acquired := round.Err() == nil && acquire(round, locker.WithContext) == nil
+		stop()
+		if acquired {
+			break
+		}
+		if waiting.Err() != nil || errors.Is(cause, rueidislock.ErrLockerClosed) {
+			return cmp.Or(ctx.Err(), cause)
+		}
+	}
+	defer release()
+	if waiting.Err() != nil { // the lock came too late
+		return waiting.Err()
 	}
 
 	working, cancel := context.WithCancel(ctx)
 	defer cancel()
 	context.AfterFunc(held, cancel)
-	err = work(working)
+	err := work(working)
 	if held.Err() != nil { // release reports no loss
 		return errors.Join(err, rueidislock.ErrNotLocked)
 	}
-	return err
+	return errors.Join(err) // never errBusy itself, even from a nested call
 }

@@ -3,128 +3,20 @@
 package peers
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"os"
-	"strconv"
+	"sync"
+	"syscall"
 	"testing"
 	"time"
 
-	"github.com/bsm/redislock"
-	"github.com/go-redsync/redsync/v4"
-	"github.com/redis/go-redis/v9"
 	"github.com/redis/rueidis/rueidislock"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 )
-
-const (
-	dayTTL       = 3 * time.Second
-	dayWait      = time.Second
-	otherProcess = "another process"
-)
-
-var (
-	errWork  = errors.New("the work has failed")
-	errPanic = errors.New("the panic has reached the caller")
-)
-
-// printed is a function of snippets.go. It runs on real servers, because the embedded server has no client tracking.
-type printed struct {
-	name          string
-	servers       int
-	key           string
-	gaveUp, stale error // the results of a wait that ends, and of a lock that was lost
-	unanswered    error // the result of a release while the first server is silent
-	renews        bool
-	bind          func(t *testing.T, servers []*realredis.Server) withLock
-}
-
-type withLock func(ctx context.Context, wait time.Duration, work func(context.Context) error) error
-
-var printedFunctions = []printed{
-	{"redislock", 1, "order", context.DeadlineExceeded, redislock.ErrLockNotHeld, os.ErrDeadlineExceeded, false, bindRedislock},
-	{"redsync", 1, "order", redsync.ErrFailed, redsync.ErrLockAlreadyExpired, context.DeadlineExceeded, false, bindRedsync},
-	{"redsync on 3 servers", 3, "order", redsync.ErrFailed, redsync.ErrLockAlreadyExpired, nil, false, bindRedsync},
-	// The page states the limit that withRueidislock returns nil after a failed release.
-	{"rueidislock", 1, "rueidislock:0:order", context.DeadlineExceeded, rueidislock.ErrNotLocked, nil, true, bindRueidislock},
-}
-
-func defaultOptions(address string) *redis.Options { return &redis.Options{Addr: address} }
-
-func connect(t *testing.T, servers []*realredis.Server, options func(address string) *redis.Options) (clients []redis.UniversalClient) {
-	for _, server := range servers {
-		client := redis.NewClient(options(server.Addr()))
-		t.Cleanup(func() { _ = client.Close() })
-		require.NoError(t, client.Ping(t.Context()).Err())
-		clients = append(clients, client)
-	}
-	return clients
-}
-
-func bindRedislock(t *testing.T, servers []*realredis.Server) withLock {
-	// With the defaults, a release would take too long to give up on a silent server.
-	client := connect(t, servers, func(address string) *redis.Options {
-		return &redis.Options{Addr: address, ReadTimeout: dayWait * 3 / 2, MaxRetries: 1}
-	})[0]
-	return func(ctx context.Context, wait time.Duration, work func(context.Context) error) error {
-		return withRedislock(ctx, client, "order", dayTTL, wait, work)
-	}
-}
-
-func bindRedsync(t *testing.T, servers []*realredis.Server) withLock {
-	all := redsync.New(Pools(connect(t, servers, clientOptions))...)
-	return func(ctx context.Context, wait time.Duration, work func(context.Context) error) error {
-		return withRedsync(ctx, all, "order", dayTTL, wait, work)
-	}
-}
-
-func bindRueidislock(t *testing.T, servers []*realredis.Server) withLock {
-	locker, err := rueidislock.NewLocker(lockerOption(servers[0].Addr(), dayTTL))
-	require.NoError(t, err)
-	t.Cleanup(locker.Close)
-	return func(ctx context.Context, wait time.Duration, work func(context.Context) error) error {
-		return withRueidislock(ctx, locker, "order", wait, work)
-	}
-}
-
-// day is one call of a printed function, and what can happen to it.
-type day struct {
-	printed
-	t         *testing.T
-	cancel    context.CancelFunc // ends the caller's context
-	first     *realredis.Server
-	observers []redis.UniversalClient // of another process, one for each server
-}
-
-func (d day) occupy(lease time.Duration) {
-	for _, observer := range d.observers {
-		require.NoError(d.t, observer.Set(d.t.Context(), d.key, otherProcess, lease).Err())
-	}
-}
-
-// held reports whether the function has its key on a majority of the servers.
-func (d day) held() bool {
-	keys := 0
-	for _, observer := range d.observers {
-		if value := observer.Get(d.t.Context(), d.key).Val(); value != "" && value != otherProcess {
-			keys++
-		}
-	}
-	return keys > d.servers/2
-}
-
-// commands counts those that the first server has executed, also in scripts.
-func (d day) commands() int {
-	n, err := strconv.Atoi(d.observers[0].InfoMap(d.t.Context(), "stats").Item("Stats", "total_commands_processed"))
-	require.NoError(d.t, err)
-	return n
-}
-
-// silence pauses the first server until the function has returned.
-func (d day) silence() { d.first.Pause() }
 
 func succeeds(day, context.Context) error { return nil }
 
@@ -152,7 +44,7 @@ func losesAServer(d day, ctx context.Context) error {
 
 // badDay returns the cases for a function. stage5_renewal/with_lock_test.go has those for WithLock.
 func badDay(p printed) []badCase {
-	silentAtFirst := badCase{name: "one server is silent", before: day.silence, want: p.gaveUp, keyMayStay: true}
+	silentAtFirst := badCase{name: "one server is silent", before: day.silence, want: cmp.Or(p.unanswered, context.DeadlineExceeded), keyMayStay: true}
 	silentLater := badCase{name: "one server falls silent during the work", work: losesAServer, want: p.unanswered, keyMayStay: true}
 	longWork := badCase{name: "the work outlasts the lease", work: outlastsTheLease, want: context.DeadlineExceeded}
 	if p.servers > 1 {
@@ -162,7 +54,7 @@ func badDay(p printed) []badCase {
 	if p.renews {
 		silentLater.want, longWork.want = p.stale, nil
 	}
-	return []badCase{
+	cases := []badCase{
 		{name: "the work fails", work: func(day, context.Context) error { return errWork }, want: errWork},
 		{name: "the work panics", work: func(day, context.Context) error { panic(errWork) }, want: errPanic},
 		{name: "an idle holder outlasts the wait", work: func(d day, ctx context.Context) error {
@@ -178,7 +70,15 @@ func badDay(p printed) []badCase {
 			require.Never(d.t, func() bool { return !d.held() }, dayWait/4, dayWait/20, "the work has not stopped yet")
 			return ctx.Err()
 		}},
-		{name: "the lock stays busy", before: func(d day) { d.occupy(dayTTL) }, want: p.gaveUp},
+		{name: "the lock stays busy", before: func(d day) { d.occupy(dayTTL) }, want: errBusy},
+		{name: "the caller cancels the wait", want: context.Canceled, before: func(d day) { d.occupy(dayTTL) }, meanwhile: func(d day) {
+			d.cancel()
+		}},
+		{name: "a nested call finds the lock busy", want: errBusy, work: func(d day, ctx context.Context) error {
+			return d.call(ctx, dayWait/2, func(context.Context) error { return nil })
+		}},
+		{name: "the password is wrong", before: day.changePassword, reply: "WRONGPASS", after: func(d day) { d.configure("requirepass", "") }},
+		{name: "the servers are dead", before: day.kill, want: syscall.ECONNREFUSED, after: day.restart},
 		{name: "the lock becomes free", before: func(d day) { d.occupy(dayWait / 10) }, work: succeeds},
 		{name: "the key is lost", want: p.stale, work: func(d day, ctx context.Context) error {
 			for _, observer := range d.observers {
@@ -194,14 +94,31 @@ func badDay(p printed) []badCase {
 		}},
 		silentLater,
 	}
+	if p.name == "redislock" { // it returns the first error
+		return cases
+	}
+	return append(cases,
+		badCase{name: "the servers restart during the wait", wait: 2 * outage, work: succeeds, before: func(d day) { d.occupy(time.Hour) }, meanwhile: func(d day) {
+			time.Sleep(dayWait / 2)
+			d.kill()
+			time.Sleep(outage)
+			d.restart()
+		}},
+		badCase{name: "the memory is full at first", wait: outage, work: succeeds, before: func(d day) { d.configure("maxmemory", "1") }, meanwhile: func(d day) {
+			time.Sleep(dayWait)
+			d.configure("maxmemory", "0")
+		}},
+	)
 }
 
 type badCase struct {
-	name       string
-	before     func(d day)
-	work       func(d day, ctx context.Context) error // nil: it must not be called
-	want       error
-	keyMayStay bool // until its lease ends
+	name                     string
+	before, meanwhile, after func(d day)                            // relative to the call
+	wait                     time.Duration                          // 0: dayWait
+	work                     func(d day, ctx context.Context) error // nil: it must not be called
+	want                     error
+	reply                    string // instead of want: the code of the error that Redis sends
+	keyMayStay               bool   // until its lease ends
 }
 
 func TestSnippetsOnABadDay(t *testing.T) {
@@ -222,24 +139,37 @@ func (test badCase) run(t *testing.T, p printed) {
 		servers = append(servers, realredis.Start(t))
 	}
 	call, observers := p.bind(t, servers), connect(t, servers, defaultOptions)
-	ctx, cancel := context.WithTimeout(t.Context(), 5*dayTTL)
+	ctx, cancel := context.WithTimeout(t.Context(), 5*dayTTL+test.wait)
 	defer cancel()
-	d := day{p, t, cancel, servers[0], observers}
+	d := day{p, t, cancel, call, servers, observers}
 	if test.before != nil {
 		test.before(d)
 	}
 
+	var events sync.WaitGroup
+	if test.meanwhile != nil {
+		events.Go(func() { test.meanwhile(d) })
+	}
 	worked := false
 	err := recovering(func() error {
-		return call(ctx, dayWait, func(ctx context.Context) error {
+		return call(ctx, cmp.Or(test.wait, dayWait), func(ctx context.Context) error {
 			worked = true
 			require.NotNil(t, test.work, "the work must not be called")
 			return test.work(d, ctx)
 		})
 	})
-	d.first.Continue()
+	events.Wait()
+	if test.after != nil {
+		test.after(d)
+	}
+	servers[0].Continue()
 	require.NotErrorIs(t, ctx.Err(), context.DeadlineExceeded, "the function must return before the caller's timeout")
-	require.ErrorIs(t, err, test.want)
+	if test.reply != "" {
+		require.ErrorContains(t, err, test.reply)
+	} else {
+		require.ErrorIs(t, err, test.want)
+	}
+	require.Equal(t, test.want == errBusy && !worked, err == errBusy, "only a busy lock gives errBusy: %v", err)
 	require.Equal(t, test.work != nil, worked)
 	require.True(t, test.keyMayStay || !d.held(), "the lock is released")
 
@@ -276,8 +206,8 @@ func recovering(f func() error) (err error) {
 	return f()
 }
 
-// With its options unchanged, the snippet uses client tracking, which only a real server has. A waiter then does not
-// poll, so only the release can wake it before the lease ends.
+// With its options unchanged, the snippet uses client tracking, which only a real server has. Because this waiter's
+// first round never ends, only the release can wake it before the lease expires.
 func TestSnippetOfRueidislockWakesAWaiterOnARealServer(t *testing.T) {
 	testlevel.Long(t)
 	const ttl, wait = time.Hour, time.Minute
@@ -288,7 +218,7 @@ func TestSnippetOfRueidislockWakesAWaiterOnARealServer(t *testing.T) {
 			return err
 		}
 		defer locker.Close()
-		return withRueidislock(t.Context(), locker, "order", wait, work)
+		return withRueidislock(t.Context(), oneRound{locker, t}, "order", wait, work)
 	}
 	waiter := make(chan error, 1)
 	require.NoError(t, withLock(func(context.Context) error {
@@ -298,4 +228,18 @@ func TestSnippetOfRueidislockWakesAWaiterOnARealServer(t *testing.T) {
 		return nil
 	}))
 	require.NoError(t, <-waiter)
+}
+
+// oneRound lets WithContext wait for a minute, whatever its caller's limit is.
+type oneRound struct {
+	rueidislock.Locker
+	t *testing.T
+}
+
+func (o oneRound) WithContext(_ context.Context, key string) (context.Context, context.CancelFunc, error) {
+	ctx, cancel := context.WithTimeout(o.t.Context(), time.Minute)
+	o.t.Cleanup(cancel)
+	held, release, err := o.Locker.WithContext(ctx, key)
+	assert.NoError(o.t, err, "the release has not woken the waiter")
+	return held, release, err
 }

@@ -47,6 +47,18 @@ func TestSnippetOfRedsyncWithALongWaitSurvivesALostReply(t *testing.T) {
 	requireSnippetVerdict(t, race, redsyncSnippet("redsync", 1), false)
 }
 
+func TestSnippetsReleaseALockThatComesTooLate(t *testing.T) {
+	race := world.Scenario{About: judge.BoundedWait, Story: func(w *world.World) {
+		w.A.SlowDown(400 * time.Millisecond)
+		w.A.Lock(world.TTL, 100*time.Millisecond)
+		w.Advance(5 * time.Second)
+		w.B.TryLock(world.TTL)
+		w.MustOwn(w.B)
+	}}
+	requireSnippetVerdict(t, race, redislockSnippet(), false)
+	requireSnippetVerdict(t, race, rueidislockSnippet(), false)
+}
+
 func TestSnippetOfRueidislockNeedsItsLimitForAReply(t *testing.T) {
 	acquires := func(subject locks.Subject) (inside bool) {
 		simulations.Play(t, world.Scenario{About: judge.Exclusion, Story: func(w *world.World) {

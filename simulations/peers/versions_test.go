@@ -19,6 +19,23 @@ func TestVersionsAreThoseOfTheModule(t *testing.T) {
 	}
 }
 
+// The page names each library that its functions import, with the version that these tests run.
+func TestPageNamesImportsAndVersions(t *testing.T) {
+	for _, file := range []string{"choosing-a-lock.md", "choosing-a-lock.zh-CN.md"} {
+		page, err := os.ReadFile(documents + file)
+		require.NoError(t, err)
+		for module, folder := range map[string]string{
+			"github.com/bsm/redislock":         "",
+			"github.com/go-redsync/redsync/v4": "",
+			"github.com/redis/go-redis/v9":     "",
+			"github.com/redis/rueidis":         "/rueidislock",
+		} {
+			want := "`" + module + folder + "` " + Version(module)
+			require.True(t, strings.Contains(string(page), want), "%s lacks %s", file, want)
+		}
+	}
+}
+
 // The version of Redisson is that of its adapters.
 func TestVersionOfRedisson(t *testing.T) {
 	pom, err := os.ReadFile("../external/java/pom.xml")
