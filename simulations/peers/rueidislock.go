@@ -1,6 +1,7 @@
 package peers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -12,7 +13,7 @@ import (
 // Rueidislock uses github.com/redis/rueidis/rueidislock with lockerOption: one key, which is renewed after half of
 // its validity.
 type Rueidislock struct {
-	Options rueidislock.LockerOption // except KeyValidity, which is the TTL
+	Options rueidislock.LockerOption // KeyValidity, and TryNextAfter if it is 0, follow from the TTL
 
 	name   string
 	shared *shared
@@ -39,6 +40,7 @@ func (r *Rueidislock) Another(name string) *Rueidislock {
 func (r *Rueidislock) open(ttl time.Duration) (err error) {
 	if r.shared.Locker == nil {
 		r.Options.KeyValidity = ttl
+		r.Options.TryNextAfter = cmp.Or(r.Options.TryNextAfter, lockerOption("", ttl).TryNextAfter)
 		r.shared.Locker, err = rueidislock.NewLocker(r.Options)
 	}
 	return err

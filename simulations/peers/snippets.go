@@ -106,8 +106,8 @@ func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 	return rueidislock.LockerOption{
 		ClientOption: rueidis.ClientOption{InitAddress: []string{address}},
 		KeyValidity:  ttl,
-		KeyMajority:  1,               // one server; the same everywhere
-		TryNextAfter: 3 * time.Second, // the timeout for a reply
+		KeyMajority:  1,                         // one server; the same everywhere
+		TryNextAfter: min(3*time.Second, ttl/2), // the timeout for a reply
 		// Without this, each renewal causes the next one at once.
 		NoLoopTracking: true,
 	}

@@ -243,3 +243,15 @@ func (o oneRound) WithContext(_ context.Context, key string) (context.Context, c
 	assert.NoError(o.t, err, "the release has not woken the waiter")
 	return held, release, err
 }
+
+// rueidislock cancels an attempt after one TTL, which would hide the cause if TryNextAfter were longer.
+func TestSnippetOfRueidislockNamesADeadServerWithAShortTTL(t *testing.T) {
+	testlevel.Long(t)
+	server := realredis.Start(t)
+	locker, err := rueidislock.NewLocker(lockerOption(server.Addr(), time.Second))
+	require.NoError(t, err)
+	defer locker.Close()
+	server.Kill()
+	err = withRueidislock(t.Context(), locker, "order", dayWait/2, func(context.Context) error { return nil })
+	require.ErrorIs(t, err, syscall.ECONNREFUSED)
+}
