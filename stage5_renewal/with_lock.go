@@ -11,9 +11,10 @@ import (
 
 var (
 	// ErrNotAcquired is returned by WithLock if another process held the lock
-	// when Redis last replied. That call of WithLock did not call its work.
-	// A waiter can sleep for ten seconds between requests, so the lock may have
-	// become free since then, or Redis may have failed.
+	// when Redis last replied. A waiter can sleep for ten seconds between
+	// requests, so the lock may have become free since, or Redis may have
+	// failed. The work was not called, unless the error is the work's own, as
+	// from a nested WithLock.
 	ErrNotAcquired = errors.New("lock: not acquired, another process holds it")
 	// ErrNotReleased is returned by WithLock if the release fails. The lock is
 	// no longer renewed, so it expires by itself. The error says nothing about
@@ -79,10 +80,13 @@ func (l *Lock) acquireOrWait(ctx context.Context, ttl, wait time.Duration) error
 	waitCtx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	err := l.Lock(waitCtx, ttl)
-	if err != nil && waitCtx.Err() != nil && l.isKnownToBeBusy() {
+	switch {
+	case err == nil || waitCtx.Err() == nil || !l.isKnownToBeBusy():
+		return err
+	case ctx.Err() != nil:
 		return errors.Join(ErrNotAcquired, ctx.Err())
 	}
-	return err
+	return ErrNotAcquired
 }
 
 // noteReply records what a request has revealed about the other holder.

@@ -3,7 +3,6 @@ package renewal_test
 import (
 	"context"
 	"errors"
-	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -177,8 +176,8 @@ func TestWithLockOnABadDay(t *testing.T) {
 				require.Equal(t, test.work != nil, worked)
 				require.ElementsMatch(t, test.want, resultsIn(err), "%v", err)
 				require.LessOrEqual(t, time.Since(start), test.took)
-				if slices.Equal(test.want, []error{errWork}) {
-					require.Same(t, errWork, err, "the work's error is not wrapped")
+				if len(test.want) == 1 && (test.want[0] == errWork || test.want[0] == renewal.ErrNotAcquired) {
+					require.Same(t, test.want[0], err, "the error is not wrapped")
 				}
 
 				if errors.Is(err, renewal.ErrNotReleased) {
