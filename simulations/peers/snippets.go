@@ -15,22 +15,24 @@ import (
 )
 
 // simulations/docs/choosing-a-lock.md shows these functions for readers to copy, so they use nothing of the lab.
-// The tables of verdicts use the same options, except for clientOptions, which the simulator cannot apply.
+// The tables of verdicts use the same options, except for clientOptions and DisableRetry, which they cannot apply.
 
-// errBusy means that the lock was held when Redis last replied,
-// and that work was not called.
+// errBusy means that the lock was held when Redis last replied during
+// the wait, and that work was not called.
 var errBusy = errors.New("the lock is busy")
 
 func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
+	cause := context.DeadlineExceeded
 	// The attempts get ctx, so that the timeout cannot hide their errors.
 	lock, err := redislock.Obtain(ctx, client, key, ttl, nil)
 	for errors.Is(err, redislock.ErrNotObtained) {
+		cause = errBusy
 		select {
 		case <-waiting.Done():
-			return cmp.Or(ctx.Err(), errBusy)
+			return cmp.Or(ctx.Err(), cause)
 		case <-time.After(100 * time.Millisecond):
 			lock, err = redislock.Obtain(ctx, client, key, ttl, nil)
 		}
@@ -38,13 +40,15 @@ func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	if err != nil {
 		return err
 	}
-	defer func() {
-		err = errors.Join(err, lock.Release(context.WithoutCancel(ctx)))
-	}()
+	releasing := context.WithoutCancel(ctx)
+	if waiting.Err() != nil { // the lock came too late
+		return cmp.Or(lock.Release(releasing), ctx.Err(), cause)
+	}
+	defer func() { err = errors.Join(err, lock.Release(releasing)) }()
 
 	// Obtain does not say when the lease ends, so ask Redis.
 	asked := time.Now()
-	left, err := lock.TTL(waiting)
+	left, err := lock.TTL(ctx)
 	if err != nil {
 		return err
 	}
@@ -61,9 +65,10 @@ func clientOptions(address string) *redis.Options {
 		Addr: address,
 		// By default, go-redis ignores deadlines while it waits for a reply.
 		ContextTimeoutEnabled: true,
-		// More retries would hide "connection refused" behind a timeout.
-		DialerRetries: 1,
-		MaxRetries:    1,
+		// Slow retries would hide "connection refused" behind a timeout.
+		DialerRetries:   1,
+		MaxRetries:      1,
+		MinRetryBackoff: -1, // no pause
 	}
 }
 
@@ -104,7 +109,10 @@ func withRedsync(ctx context.Context, servers *redsync.Redsync, key string,
 
 func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 	return rueidislock.LockerOption{
-		ClientOption: rueidis.ClientOption{InitAddress: []string{address}},
+		ClientOption: rueidis.ClientOption{
+			InitAddress:  []string{address},
+			DisableRetry: true, // or a dead server blocks a call for one TTL
+		},
 		KeyValidity:  ttl,
 		KeyMajority:  1,                         // one server; the same everywhere
 		TryNextAfter: min(3*time.Second, ttl/2), // the timeout for a reply
@@ -117,52 +125,55 @@ func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	key string, wait time.Duration, work func(context.Context) error) error {
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	var held context.Context
-	var release context.CancelFunc
-	// A lock ends with the context that acquires it, so limit may
-	// cancel that context only during the call.
-	acquire := func(limit context.Context, lock func(context.Context,
-		string) (context.Context, context.CancelFunc, error)) (err error) {
-		lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
-		detach := context.AfterFunc(limit, end)
-		held, release, err = lock(lifetime, key)
-		if !detach() && err == nil {
-			release()
-			return limit.Err()
-		}
-		return err
-	}
+	cause := context.DeadlineExceeded
+	held, release, err := acquire(ctx, key, locker.TryWithContext)
 	// WithContext hides errors and can sleep forever after one. So it
 	// gets a second at a time, and TryWithContext reveals the cause.
-	for {
-		cause := acquire(ctx, locker.TryWithContext)
-		if cause == nil {
-			break
-		}
-		if errors.Is(cause, rueidislock.ErrNotLocked) {
+	for err != nil {
+		cause = err
+		if errors.Is(err, rueidislock.ErrNotLocked) {
 			cause = errBusy
 		}
-		round, stop := context.WithTimeout(waiting, time.Second)
-		acquired := round.Err() == nil && acquire(round, locker.WithContext) == nil
-		stop()
-		if acquired {
+		round, endRound := context.WithTimeout(waiting, time.Second)
+		held, release, err = acquire(round, key, locker.WithContext)
+		endRound()
+		if err == nil {
 			break
 		}
 		if waiting.Err() != nil || errors.Is(cause, rueidislock.ErrLockerClosed) {
 			return cmp.Or(ctx.Err(), cause)
 		}
+		held, release, err = acquire(ctx, key, locker.TryWithContext)
 	}
 	defer release()
 	if waiting.Err() != nil { // the lock came too late
-		return waiting.Err()
+		return cmp.Or(ctx.Err(), cause)
 	}
 
 	working, cancel := context.WithCancel(ctx)
 	defer cancel()
 	context.AfterFunc(held, cancel)
-	err := work(working)
+	err = work(working)
 	if held.Err() != nil { // release reports no loss
 		return errors.Join(err, rueidislock.ErrNotLocked)
 	}
 	return errors.Join(err) // never errBusy itself, even from a nested call
+}
+
+// acquire lets ctx cancel the call of lock, but not the lock itself,
+// which ends with the context that has acquired it.
+func acquire(ctx context.Context, key string,
+	lock func(context.Context, string) (context.Context, context.CancelFunc, error),
+) (context.Context, context.CancelFunc, error) {
+	if ctx.Err() != nil {
+		return nil, nil, ctx.Err()
+	}
+	lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
+	detach := context.AfterFunc(ctx, end)
+	held, release, err := lock(lifetime, key)
+	if !detach() && err == nil {
+		release()
+		return nil, nil, ctx.Err()
+	}
+	return held, release, err
 }

@@ -5,6 +5,8 @@ package peers
 import (
 	"cmp"
 	"context"
+	"errors"
+	"os"
 	"sync"
 	"syscall"
 	"testing"
@@ -79,6 +81,12 @@ func badDay(p printed) []badCase {
 		}},
 		{name: "the password is wrong", before: day.changePassword, reply: "WRONGPASS", after: func(d day) { d.configure("requirepass", "") }},
 		{name: "the servers are dead", before: day.kill, want: syscall.ECONNREFUSED, after: day.restart},
+		{name: "the servers are dead and the TTL is short", ttl: dayWait / 2, noDeadline: true, before: day.kill, want: syscall.ECONNREFUSED, after: day.restart},
+		{name: "the servers die during the wait", ttl: longTTL, wait: outage, want: syscall.ECONNREFUSED, after: day.restart,
+			before: func(d day) { d.occupy(time.Hour) }, meanwhile: func(d day) {
+				time.Sleep(dayWait / 2)
+				d.kill()
+			}},
 		{name: "the lock becomes free", before: func(d day) { d.occupy(dayWait / 10) }, work: succeeds},
 		{name: "the key is lost", want: p.stale, work: func(d day, ctx context.Context) error {
 			for _, observer := range d.observers {
@@ -94,17 +102,28 @@ func badDay(p printed) []badCase {
 		}},
 		silentLater,
 	}
+	if p.name == "redislock" || p.name == "rueidislock" { // redsync's attempts end with the wait
+		cases = append(cases, badCase{name: "the last attempt succeeds after the wait", ttl: longTTL, wait: dayWait * 3 / 2, want: errBusy,
+			before: func(d day) { d.occupy(dayWait * 3 / 2) }, meanwhile: func(d day) {
+				time.Sleep(dayWait * 3 / 4) // before rueidislock's second round
+				d.silence()
+				time.Sleep(dayWait)
+				d.all[0].Continue()
+			}, after: func(d day) {
+				require.Zero(d.t, d.observers[0].Exists(d.t.Context(), d.key).Val())
+			}})
+	}
 	if p.name == "redislock" { // it returns the first error
 		return cases
 	}
 	return append(cases,
-		badCase{name: "the servers restart during the wait", wait: 2 * outage, work: succeeds, before: func(d day) { d.occupy(time.Hour) }, meanwhile: func(d day) {
+		badCase{name: "the servers restart during the wait", ttl: longTTL, wait: outage + 5*dayWait, work: succeeds, before: func(d day) { d.occupy(time.Hour) }, meanwhile: func(d day) {
 			time.Sleep(dayWait / 2)
 			d.kill()
 			time.Sleep(outage)
 			d.restart()
 		}},
-		badCase{name: "the memory is full at first", wait: outage, work: succeeds, before: func(d day) { d.configure("maxmemory", "1") }, meanwhile: func(d day) {
+		badCase{name: "the memory is full at first", wait: 2 * outage, work: succeeds, before: func(d day) { d.configure("maxmemory", "1") }, meanwhile: func(d day) {
 			time.Sleep(dayWait)
 			d.configure("maxmemory", "0")
 		}},
@@ -114,6 +133,8 @@ func badDay(p printed) []badCase {
 type badCase struct {
 	name                     string
 	before, meanwhile, after func(d day)                            // relative to the call
+	ttl                      time.Duration                          // 0: dayTTL
+	noDeadline               bool                                   // in the caller's context
 	wait                     time.Duration                          // 0: dayWait
 	work                     func(d day, ctx context.Context) error // nil: it must not be called
 	want                     error
@@ -138,9 +159,12 @@ func (test badCase) run(t *testing.T, p printed) {
 	for range p.servers {
 		servers = append(servers, realredis.Start(t))
 	}
-	call, observers := p.bind(t, servers), connect(t, servers, defaultOptions)
+	call, observers := p.bind(t, servers, cmp.Or(test.ttl, dayTTL)), connect(t, servers, defaultOptions)
 	ctx, cancel := context.WithTimeout(t.Context(), 5*dayTTL+test.wait)
 	defer cancel()
+	if test.noDeadline {
+		ctx = context.WithoutCancel(ctx)
+	}
 	d := day{p, t, cancel, call, servers, observers}
 	if test.before != nil {
 		test.before(d)
@@ -166,6 +190,8 @@ func (test badCase) run(t *testing.T, p printed) {
 	require.NotErrorIs(t, ctx.Err(), context.DeadlineExceeded, "the function must return before the caller's timeout")
 	if test.reply != "" {
 		require.ErrorContains(t, err, test.reply)
+	} else if isTimeout(test.want) {
+		require.True(t, isTimeout(err), "%v", err)
 	} else {
 		require.ErrorIs(t, err, test.want)
 	}
@@ -182,7 +208,7 @@ func TestSnippetOfRedsyncServesTwoCallersWhileAServerIsSilent(t *testing.T) {
 	testlevel.Long(t)
 	t.Parallel()
 	servers := []*realredis.Server{realredis.Start(t), realredis.Start(t), realredis.Start(t)}
-	callers := []withLock{bindRedsync(t, servers), bindRedsync(t, servers)}
+	callers := []withLock{bindRedsync(t, servers, dayTTL), bindRedsync(t, servers, dayTTL)}
 	servers[0].Pause()
 	defer servers[0].Continue()
 	require.NoError(t, connect(t, servers[1:], defaultOptions)[0].Set(t.Context(), "order", otherProcess, dayWait/5).Err())
@@ -195,6 +221,11 @@ func TestSnippetOfRedsyncServesTwoCallersWhileAServerIsSilent(t *testing.T) {
 	for range callers {
 		require.NoError(t, <-results)
 	}
+}
+
+// isTimeout accepts both errors, because go-redis gives the connection the deadline of the context.
+func isTimeout(err error) bool {
+	return errors.Is(err, context.DeadlineExceeded) || errors.Is(err, os.ErrDeadlineExceeded)
 }
 
 func recovering(f func() error) (err error) {
@@ -242,16 +273,4 @@ func (o oneRound) WithContext(_ context.Context, key string) (context.Context, c
 	held, release, err := o.Locker.WithContext(ctx, key)
 	assert.NoError(o.t, err, "the release has not woken the waiter")
 	return held, release, err
-}
-
-// rueidislock cancels an attempt after one TTL, which would hide the cause if TryNextAfter were longer.
-func TestSnippetOfRueidislockNamesADeadServerWithAShortTTL(t *testing.T) {
-	testlevel.Long(t)
-	server := realredis.Start(t)
-	locker, err := rueidislock.NewLocker(lockerOption(server.Addr(), time.Second))
-	require.NoError(t, err)
-	defer locker.Close()
-	server.Kill()
-	err = withRueidislock(t.Context(), locker, "order", dayWait/2, func(context.Context) error { return nil })
-	require.ErrorIs(t, err, syscall.ECONNREFUSED)
 }

@@ -22,6 +22,8 @@ import (
 const (
 	dayTTL       = 3 * time.Second
 	dayWait      = time.Second
+	longTTL      = time.Minute // a delay of one TTL outlasts every wait, and the caller's timeout
+	outage       = 4 * dayWait // longer than rueidislock's timeout for a reply
 	otherProcess = "another process"
 	password     = "old" // a server without a password accepts any
 )
@@ -39,7 +41,7 @@ type printed struct {
 	stale      error // the result of a lock that was lost
 	unanswered error // the result of a release while the first server is silent
 	renews     bool
-	bind       func(t *testing.T, servers []*realredis.Server) withLock
+	bind       func(t *testing.T, servers []*realredis.Server, ttl time.Duration) withLock
 }
 
 type withLock func(ctx context.Context, wait time.Duration, work func(context.Context) error) error
@@ -66,25 +68,26 @@ func connect(t *testing.T, servers []*realredis.Server, options func(address str
 	return clients
 }
 
-func bindRedislock(t *testing.T, servers []*realredis.Server) withLock {
-	// With the defaults, a release would take too long to give up on a silent server.
+func bindRedislock(t *testing.T, servers []*realredis.Server, ttl time.Duration) withLock {
 	client := connect(t, servers, func(address string) *redis.Options {
-		return &redis.Options{Addr: address, ReadTimeout: dayWait * 3 / 2, MaxRetries: 1, DialerRetries: 8} // dialing outlasts the wait
+		options := clientOptions(address)
+		options.ReadTimeout = dayWait * 3 / 2 // with the default, the cases with a silent server take too long
+		return options
 	})[0]
 	return func(ctx context.Context, wait time.Duration, work func(context.Context) error) error {
-		return withRedislock(ctx, client, "order", dayTTL, wait, work)
+		return withRedislock(ctx, client, "order", ttl, wait, work)
 	}
 }
 
-func bindRedsync(t *testing.T, servers []*realredis.Server) withLock {
+func bindRedsync(t *testing.T, servers []*realredis.Server, ttl time.Duration) withLock {
 	all := redsync.New(Pools(connect(t, servers, clientOptions))...)
 	return func(ctx context.Context, wait time.Duration, work func(context.Context) error) error {
-		return withRedsync(ctx, all, "order", dayTTL, wait, work)
+		return withRedsync(ctx, all, "order", ttl, wait, work)
 	}
 }
 
-func bindRueidislock(t *testing.T, servers []*realredis.Server) withLock {
-	option := lockerOption(servers[0].Addr(), dayTTL)
+func bindRueidislock(t *testing.T, servers []*realredis.Server, ttl time.Duration) withLock {
+	option := lockerOption(servers[0].Addr(), ttl)
 	option.ClientOption.Password = password
 	locker, err := rueidislock.NewLocker(option)
 	require.NoError(t, err)
@@ -156,6 +159,3 @@ func (d day) restart() {
 		server.Restart()
 	}
 }
-
-// outage lasts until rueidislock has given up both an attempt and the release that follows it.
-const outage = 2*dayTTL + dayWait

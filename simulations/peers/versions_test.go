@@ -24,14 +24,12 @@ func TestPageNamesImportsAndVersions(t *testing.T) {
 	for _, file := range []string{"choosing-a-lock.md", "choosing-a-lock.zh-CN.md"} {
 		page, err := os.ReadFile(documents + file)
 		require.NoError(t, err)
-		for module, folder := range map[string]string{
-			"github.com/bsm/redislock":         "",
-			"github.com/go-redsync/redsync/v4": "",
-			"github.com/redis/go-redis/v9":     "",
-			"github.com/redis/rueidis":         "/rueidislock",
-		} {
-			want := "`" + module + folder + "` " + Version(module)
-			require.True(t, strings.Contains(string(page), want), "%s lacks %s", file, want)
+		for _, version := range Versions() {
+			module, number, _ := strings.Cut(version, " ")
+			require.True(t, strings.Contains(string(page), "`github.com/"+module+"` "+number), "%s lacks %s", file, version)
+		}
+		for _, path := range []string{"go-redsync/redsync/v4/redis/goredis/v9", "redis/rueidis/rueidislock"} {
+			require.True(t, strings.Contains(string(page), "`github.com/"+path+"`"), "%s lacks %s", file, path)
 		}
 	}
 }
