@@ -37,6 +37,11 @@ type Bounds struct {
 	TrustsSubscriptions bool // no process is overtaken just before it subscribes
 	EnoughSteps         int  // replaces MaxSteps once every required run was tried; 0: it does not
 
+	AddsRandomRuns     bool          // a long search also tries random runs, which do not count towards MaxSteps
+	RepeatsSmallSearch bool          // a search with few runs is repeated, because a select may choose differently
+	Sample             time.Duration // only random runs are tried, for so much real time; 0: the runs are searched
+	Deadline           time.Time     // in real time, at which the exploration stops; zero: there is none
+
 	assertsAtOnce    bool // of a replay, whose other bounds are lifted: see followsGoroutines
 	ignoresDeadlines bool // no pause lasts until a deadline
 }
@@ -53,6 +58,8 @@ func (b Bounds) check() error {
 		return i18n.Errorf(negativeBound)
 	case b.MaxPause < 0:
 		return i18n.Errorf("the option MaxPause must not be negative")
+	case b.Sample < 0:
+		return i18n.Errorf("the option Sample must be positive")
 	case b.TimeLimit <= 0 || b.MaxSteps <= 0:
 		return i18n.Errorf(missingLimit)
 	case b.Kinds == 0 || b.Kinds&^faults.AllKinds != 0:

@@ -21,6 +21,9 @@
 // A choice that interrupts a process is a preemption. The search tries all runs without one, then those with one, and
 // so on, until no run is left or the work limit is reached. After a failure, it looks a little longer for a simpler one.
 //
+// A large program has too many runs for that. So a long search also tries random runs, and Bounds.Sample tries only
+// those (random.go). A random run that fails is simplified by removing its detours one by one (route.go).
+//
 // # What keeps the number of runs small
 //
 // Time has infinitely many instants, so a pause ends only where something changes: at the end of a TTL or a deadline,

@@ -32,8 +32,9 @@ type facts map[fact]bool
 type knowledge struct {
 	known facts // to the exploration; nil in a replay, which counts every fact as known
 
-	mu    sync.Mutex
-	shown facts // by this run
+	mu            sync.Mutex
+	shown         facts         // by this run
+	subscriptions []fingerprint // the steps of this run after which their process has subscribed
 }
 
 func (k *knowledge) has(f fact) bool { return k.known == nil || k.known[f] }
@@ -45,6 +46,12 @@ func (k *knowledge) note(f fact) {
 		k.shown = facts{}
 	}
 	k.shown[f] = true
+}
+
+func (k *knowledge) noteSubscription(after fingerprint) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.subscriptions = append(k.subscriptions, after)
 }
 
 // learn adds the facts of a run, and reports whether one of them is new.

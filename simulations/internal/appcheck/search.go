@@ -3,6 +3,7 @@ package appcheck
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"redislocklab/simulations/internal/search"
 )
@@ -13,59 +14,98 @@ import (
 // requiredPreemptions is how far an exploration must get if its bounds set no limit.
 const requiredPreemptions = 2
 
+// progress is the state of one search.
+type progress struct {
+	graph         *search.Graph[fingerprint]
+	subscriptions subscriptionFilter
+	limit         int // of exploration.steps
+}
+
+// restart forgets the runs of the search, because earlier states have other choices now.
+func (e *exploration) restart(p *progress) {
+	p.graph, p.subscriptions, e.result.Runs = search.New(search.Options[fingerprint]{}), newSubscriptionFilter(), 0
+}
+
 // search tries the runs without a preemption first, then those with one, and so on. After a failure, it only tries
 // simpler runs.
 func (e *exploration) search() error {
-	graph := search.New(search.Options[fingerprint]{})
-	limit := e.bounds.MaxSteps
-	for batch := graph.NextBatch(1); len(batch) > 0; batch = graph.NextBatch(1) {
-		e.result.Preemptions = batch[0].Level() - 1
+	p := &progress{search.New(search.Options[fingerprint]{}), newSubscriptionFilter(), e.bounds.MaxSteps}
+	for batch := p.graph.NextBatch(1); len(batch) > 0; batch = p.graph.NextBatch(1) {
+		item := batch[0]
+		if p.subscriptions.holdsBack(item) {
+			continue
+		}
+		e.result.Preemptions = item.Level() - 1
 		if e.needsFewerPauses() {
 			e.result.FewerPauses, e.bounds.Delays, e.bounds.ignoresDeadlines = true, 0, true
-			graph, e.result.Runs = search.New(search.Options[fingerprint]{}), 0
+			e.restart(p)
 			continue
 		}
-		e.result.Steps, e.result.WorkLimit = e.steps, e.workLimit(limit)
-		if e.observe != nil {
-			e.observe(e.result)
-		}
-		if e.steps >= e.result.WorkLimit {
-			e.result.Stopped = e.simplest == nil
-			return nil
-		}
-		x, err := e.executeItem(batch[0])
-		if errors.Is(err, errRareChoice) {
-			continue
-		}
-		if err != nil {
+		if found, err := e.addRandomRuns(); found || err != nil {
 			return err
 		}
-		e.count(x)
-		if x.failure != "" && e.simplest == nil {
-			if err := e.checkSeed(x); err != nil {
-				e.simplest = x
-				return err
-			}
-		}
-		if x.failure != "" && (x.diverged || x.history.schedule() == "" || x.failedOuterTest) { // the search cannot go on
-			e.simplest = x
+		if e.mustStop(p.limit) {
 			return nil
 		}
-		if x.failure == "" && e.simplest == nil && e.learn(x) { // earlier states have more choices now
-			graph, e.result.Runs = search.New(search.Options[fingerprint]{}), 0
-			continue
-		}
-		graph.Record(batch[0], x.transitions, x.failure != "")
-		if x.failure == "" {
-			e.offerExample(x)
-			if err := e.checkRepeats(x); err != nil {
-				return err
-			}
-		} else if cheapest, _ := graph.Violation(); cheapest == x.history.schedule() {
-			e.simplest, limit = x, min(limit, e.steps+e.simplifyingWork())
+		if goesOn, err := e.tryItem(p, item); !goesOn || err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+// mustStop reports the progress, and then whether the search has used up its steps or its time.
+func (e *exploration) mustStop(limit int) bool {
+	e.result.Steps, e.result.WorkLimit = e.steps, e.workLimit(limit)
+	if e.observe != nil {
+		e.observe(e.result)
+	}
+	hasSteps := e.steps < e.result.WorkLimit
+	if hasSteps && !e.isOutOfTime() {
+		return false
+	}
+	e.result.Stopped, e.result.OutOfTime = e.simplest == nil, hasSteps
+	return true
+}
+
+func (e *exploration) isOutOfTime() bool {
+	return !e.bounds.Deadline.IsZero() && !time.Now().Before(e.bounds.Deadline)
+}
+
+// tryItem executes one run of the search, and reports whether the search can go on.
+func (e *exploration) tryItem(p *progress, item search.Item[fingerprint]) (goesOn bool, err error) {
+	x, err := e.executeItem(item)
+	if errors.Is(err, errRareChoice) {
+		return true, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	e.count(x)
+	if x.failure != "" && e.simplest == nil {
+		if err := e.checkSeed(x); err != nil {
+			e.simplest = x
+			return false, err
+		}
+	}
+	if x.failure != "" && (x.diverged || x.history.schedule() == "" || x.failedOuterTest) {
+		e.simplest = x
+		return false, nil
+	}
+	if x.failure == "" && e.simplest == nil && e.learn(x) {
+		e.restart(p)
+		return true, nil
+	}
+	p.graph.Record(item, x.transitions, x.failure != "")
+	p.subscriptions.learn(x, p.graph)
+	if x.failure == "" {
+		e.offerExample(x)
+		return true, e.checkRepeats(x)
+	}
+	if cheapest, _ := p.graph.Violation(); cheapest == x.history.schedule() {
+		e.simplest, p.limit = x, min(p.limit, e.steps+e.simplifyingWork())
+	}
+	return true, nil
 }
 
 // count adds a run to the result.
@@ -90,7 +130,7 @@ func (e *exploration) offerExample(x *execution) {
 
 // Covers reports whether an exploration has tried all the runs that its bounds require.
 func (r Result) Covers(bounds Bounds) bool {
-	return !r.Stopped || bounds.satisfiedBy(r.Preemptions)
+	return !r.Stopped || (bounds.Sample == 0 && bounds.satisfiedBy(r.Preemptions))
 }
 
 // satisfiedBy reports whether the runs with more preemptions are optional.

@@ -3,6 +3,7 @@ package appcheck
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -157,4 +158,96 @@ func TestOnlyPausesUntilATTLEndsExceedEnoughSteps(t *testing.T) {
 
 	bounds.MaxPause, bounds.MaxSteps = time.Hour, DefaultBounds().MaxSteps
 	require.False(t, explore(t, program, bounds).FewerPauses)
+}
+
+// The deadline passes before a given run, so that the test does not depend on the speed of the machine.
+func TestDeadlineEndsASearch(t *testing.T) {
+	exploreUntil := func(program Program, bounds Bounds, isLate func(e *exploration) bool) Result {
+		e := newExploration(t, program, bounds, facts{})
+		e.observe = func(Result) {
+			if isLate(e) {
+				e.bounds.Deadline = time.Now()
+			}
+		}
+		result, err := e.conclude(e.searchRepeatedly())
+		require.NoError(t, err)
+		return result
+	}
+	bounds, passing := DefaultBounds(), processes(takesSteps(4), takesSteps(4))
+	bounds.RepeatsSmallSearch = true
+
+	for tried, covers := range map[int]bool{1: false, 2: true} {
+		result := exploreUntil(passing, bounds, func(e *exploration) bool { return e.result.Preemptions == tried })
+		require.True(t, result.OutOfTime)
+		require.Equal(t, covers, result.Covers(bounds))
+	}
+	all := explore(t, passing, bounds).Runs
+	inRepetition := exploreUntil(passing, bounds, func(e *exploration) bool { return e.result.Runs > all })
+	require.True(t, inRepetition.Covers(bounds))
+	require.Equal(t, all, inRepetition.Runs)
+
+	failed := exploreUntil(lastTicket(3, sell), bounds, func(e *exploration) bool { return e.simplest != nil })
+	require.Equal(t, "oversold\n", failed.Failure)
+
+	bounds.Sample = time.Hour
+	require.False(t, exploreUntil(passing, bounds, func(e *exploration) bool { return e.result.Runs > 5 }).Covers(bounds))
+}
+
+// Without the repetitions, about one in four of these explorations would pass.
+func TestSmallSearchDoesNotPassByLuck(t *testing.T) {
+	bounds := DefaultBounds()
+	bounds.RepeatsSmallSearch = true
+	for range 20 {
+		result, err := Explore(t, func(run *Run) {
+			processes(func(ctx context.Context, _ *redis.Client) {
+				Step(ctx, "receive")
+				ready := make(chan bool)
+				close(ready)
+				select {
+				case <-ready:
+				case <-ready:
+					run.Fail("dropped")
+				}
+			})(run)
+		}, bounds)
+		require.True(t, result.Failure != "" || err != nil, "it fails, or is refused because its first run does not repeat")
+	}
+}
+
+// Only the last of A's three GETs is followed by a subscription, so only that one is worth a run that stops after it.
+func TestProcessStopsOnlyBeforeASubscriptionThatComes(t *testing.T) {
+	var stops []string
+	explore(t, func(run *Run) {
+		defer func() { // a redundant run does not return from Wait
+			if before, _, found := strings.Cut(run.x.history.schedule(), "v"); found {
+				stops = append(stops, strings.ReplaceAll(before, "B", ""))
+			}
+		}()
+		processes(func(ctx context.Context, client *redis.Client) {
+			for range 3 {
+				client.Get(ctx, "key")
+			}
+			_ = client.Subscribe(ctx, "news").Close()
+		}, takesSteps(1))(run)
+	}, within(0, 0))
+	require.Equal(t, []string{"AAA"}, slices.Compact(stops))
+}
+
+// A subscribes only if C overtakes B while A sleeps. So the first run after A's step does not show the subscription.
+func TestSubscriptionThatDependsOnLaterSteps(t *testing.T) {
+	schedules := map[string]bool{}
+	explore(t, func(run *Run) {
+		last := ""
+		sets := func(name string) function {
+			return func(ctx context.Context, _ *redis.Client) { Step(ctx, "set"); last = name }
+		}
+		defer func() { schedules[run.x.history.schedule()] = true }()
+		processes(func(ctx context.Context, client *redis.Client) {
+			client.Get(ctx, "key")
+			if time.Sleep(time.Second); last == "B" {
+				_ = client.Subscribe(ctx, "news").Close()
+			}
+		}, sets("B"), sets("C"))(run)
+	}, within(0, 0))
+	require.Contains(t, schedules, "AvCBA")
 }

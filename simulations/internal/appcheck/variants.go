@@ -77,10 +77,47 @@ func (p *process) stopsInVain(nth int) bool {
 	return p.x.history.last == p && p.SchedulableSteps()[nth].Point == subscribePoint
 }
 
+// subscriptionFilter keeps a search from stopping before a SUBSCRIBE that does not come. The variant is offered at every
+// call of a script, although few calls are followed by a subscription. So it is held back until a run has shown that
+// the plain step is followed by one.
+type subscriptionFilter struct {
+	followed map[fingerprint]bool
+	held     map[fingerprint][]search.Item[fingerprint]
+}
+
+func newSubscriptionFilter() subscriptionFilter {
+	return subscriptionFilter{map[fingerprint]bool{}, map[fingerprint][]search.Item[fingerprint]{}}
+}
+
+// holdsBack reports whether the item is such a variant, and keeps it if so.
+func (f subscriptionFilter) holdsBack(item search.Item[fingerprint]) bool {
+	plain, isVariant := strings.CutSuffix(item.LastStep(), schedule.BeforeSubscribe)
+	if !isVariant {
+		return false
+	}
+	step := mix(item.From.State, plain)
+	if !f.followed[step] {
+		f.held[step] = append(f.held[step], item)
+	}
+	return !f.followed[step]
+}
+
+// learn notes the subscriptions of a run, and returns the items that they make useful to the graph.
+func (f subscriptionFilter) learn(x *execution, graph *search.Graph[fingerprint]) {
+	for _, step := range x.knowledge.subscriptions {
+		f.followed[step] = true
+		for _, item := range f.held[step] {
+			graph.Retry(item)
+		}
+		delete(f.held, step)
+	}
+}
+
 // lastStep is what a process has done last.
 type lastStep struct {
 	point           string
-	beforeSubscribe bool // its next call of Subscribe is a step
+	taken           fingerprint // of the run up to this step
+	beforeSubscribe bool        // its next call of Subscribe is a step
 	subscribed      atomic.Bool
 }
 
@@ -117,6 +154,7 @@ func (p *process) beforeSubscribe() {
 		return
 	}
 	p.x.knowledge.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})
+	p.x.knowledge.noteSubscription(last.taken)
 	if last.beforeSubscribe {
 		last.subscribed.Store(true)
 		token := p.NewRunToken()

@@ -1,0 +1,97 @@
+package appcheck
+
+import (
+	"math/rand/v2"
+	"slices"
+
+	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/internal/search"
+)
+
+// A schedule loses its meaning when one of its steps is removed, because all later letters then refer to other steps.
+// So a random run is described by its detours: the places at which it has not taken the first choice. Any of these can
+// be removed, and the others still happen at the same places in the code.
+
+// route says which detours a run takes: random ones if seed is not 0, and otherwise those in the list.
+type route struct {
+	seed    int
+	detours []detour
+}
+
+// detour is a preemption, a pause, a fault or a variant.
+type detour struct {
+	at   place  // what would have happened next
+	step string // what happens instead
+}
+
+// place is the nth time that a process takes a certain step.
+type place struct {
+	name string
+	nth  int
+}
+
+// detourOdds are the odds against a detour at a step. The random runs use them in turn, because a bug early in a run
+// needs frequent detours, and a late one needs rare ones.
+var detourOdds = []int{3, 6, 12, 24}
+
+// router picks the steps of a run that has a route.
+type router struct {
+	x      *execution
+	random *rand.Rand // nil: the route has a list of detours
+	ahead  []detour   // those of the list that have not been taken
+	taken  []detour
+	visits map[string]int // by the name of a place
+}
+
+func newRouter(x *execution, r route) router {
+	router := router{x: x, ahead: slices.Clone(r.detours), visits: map[string]int{}}
+	if r.seed != 0 {
+		router.random = rand.New(rand.NewPCG(uint64(r.seed), 0))
+	}
+	return router
+}
+
+// pick returns the next step. It keeps plan.steps at the steps up to the last detour, from which a replay continues alone.
+func (r *router) pick(choices []search.Choice) string {
+	step := choices[0].Step
+	if r.random != nil {
+		r.ahead = r.drawDetours(choices)
+	}
+	for {
+		at := r.placeOf(step)
+		i := slices.IndexFunc(r.ahead, func(d detour) bool {
+			return d.at == at && slices.ContainsFunc(choices, func(c search.Choice) bool { return c.Step == d.step })
+		})
+		if i < 0 {
+			r.visits[at.name]++
+			return step
+		}
+		step = r.ahead[i].step
+		r.taken, r.ahead = append(r.taken, r.ahead[i]), slices.Delete(r.ahead, i, i+1)
+		r.x.plan.steps = append(slices.Clone(r.x.history.steps), step)
+	}
+}
+
+// drawDetours returns the detours that lead to a random choice. A fault of another process needs two, the switch to
+// that process and the fault, so that each can be removed alone.
+func (r *router) drawDetours(choices []search.Choice) []detour {
+	odds := detourOdds[r.x.plan.route.seed%len(detourOdds)]
+	if len(choices) == 1 || r.random.IntN(odds) != 0 {
+		return nil
+	}
+	first, step := choices[0].Step, choices[1+r.random.IntN(len(choices)-1)].Step
+	if p, nth := r.x.processOfStep(step); p != nil {
+		if plain := schedule.Step(p.Name, nth); plain != first && plain != step {
+			return []detour{{r.placeOf(first), plain}, {r.placeOf(plain), step}}
+		}
+	}
+	return []detour{{r.placeOf(first), step}}
+}
+
+func (r *router) placeOf(step string) place {
+	name := step[:1]
+	if p, nth := r.x.processOfStep(step); p != nil && !p.Paused() {
+		name += pollName(p.SchedulableSteps()[nth])
+	}
+	return place{name, r.visits[name]}
+}
