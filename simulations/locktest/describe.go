@@ -1,8 +1,6 @@
 package locktest
 
 import (
-	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -16,58 +14,55 @@ import (
 
 // These say how far an exploration has got.
 const (
-	passes        = "all %s runs pass: %d processes, %s"
-	passesInPart  = "%s runs pass, among them all with %d processes, %s"
-	morePreempted = "not every run with more preemptions was tried, because the work limit was reached after %s steps; locktest.MaxSteps raises it"
-	fewerPauses   = "pauses until a deadline ends or another process wakes were tried only in part, because they take too much work; locktest.MaxSteps tries all of them, up to its limit"
-	manyWakeUps   = "a process polled or woke up very often; pauses and faults were not tried at each of these times"
-	faultsLeft    = "faults that were not tried (see locktest.Faults): %s"
-	cutOff        = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
-	noneCutOff    = "no goroutine was cut off"
-	stopped       = "not every run was tried: %s runs have used the work limit of %s steps"
-	fittingLimit  = "locktest.Preemptions(%d) fits into it and passes; to try more, raise locktest.MaxSteps"
-	fewerFaults   = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
-	fewerExpiries = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
-	twoProcesses  = "try two processes instead of %d: most bugs need no more, and that is far less work"
-	smallerTest   = "raise locktest.MaxSteps, or use fewer processes or steps"
-	progressLine  = "... %s is still running: %s runs, %d%% of the work limit"
+	passes              = "all %s runs pass: %d processes, %s"
+	passesInPart        = "%s runs pass, among them all with %d processes, %s"
+	morePreempted       = "not every run with more preemptions was tried, because the work limit was reached after %s steps; locktest.MaxSteps raises it"
+	morePreemptedInTime = "not every run with more preemptions was tried, because go test's timeout was about to expire"
+	samplePasses        = "%s random runs pass: %d processes, %s"
+	sampleProvesLittle  = "this proves nothing about the runs that were not tried"
+	fewerPauses         = "pauses until a deadline ends or another process wakes were tried only in part, because they take too much work; locktest.MaxSteps tries all of them, up to its limit"
+	manyWakeUps         = "a process polled or woke up very often; pauses and faults were not tried at each of these times"
+	cutOff              = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
+	stopped             = "not every run was tried: %s runs have used the work limit of %s steps"
+	fittingLimit        = "locktest.Preemptions(%d) fits into it and passes; to try more, raise locktest.MaxSteps"
+	fewerFaults         = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
+	fewerExpiries       = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
+	twoProcesses        = "try two processes instead of %d: most bugs need no more, and that is far less work"
+	trySample           = "locktest.Sample(time.Minute) tries random runs instead, for a time of your choice"
+	smallerTest         = "raise locktest.MaxSteps, or use fewer processes or steps"
 )
 
 // describePass says which runs were tried. The result covers its bounds.
 func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
 	runs := drawing.Thousands(result.Runs)
-	if !result.Stopped && result.FewerPauses {
-		return i18n.Sprintf(passesInPart, runs, result.Processes, bounds)
+	switch {
+	case bounds.Sample > 0:
+		return wrap(i18n.Sprintf(samplePasses, runs, result.Processes, bounds)) + "\n" + wrap(i18n.Text(sampleProvesLittle))
+	case !result.Stopped && result.FewerPauses:
+		return wrap(i18n.Sprintf(passesInPart, runs, result.Processes, bounds))
+	case !result.Stopped:
+		return wrap(i18n.Sprintf(passes, runs, result.Processes, bounds))
 	}
-	if !result.Stopped {
-		return i18n.Sprintf(passes, runs, result.Processes, bounds)
+	reason := i18n.Sprintf(morePreempted, drawing.Thousands(result.Steps))
+	if result.OutOfTime {
+		reason = i18n.Text(morePreemptedInTime)
 	}
 	bounds.Preemptions = result.Preemptions
-	return i18n.Sprintf(passesInPart, runs, result.Processes, bounds) + "\n" +
-		wrap(i18n.Sprintf(morePreempted, drawing.Thousands(result.Steps)))
+	return wrap(i18n.Sprintf(passesInPart, runs, result.Processes, bounds)) + "\n" + wrap(reason)
 }
 
-// describeOmissions says what a pass does not cover.
-func describeOmissions(result appcheck.Result, bounds appcheck.Bounds) (text string) {
-	var untried []string
-	for _, kind := range faults.AllKinds.Members() {
-		if bounds.Faults == 0 || bounds.Kinds&kind.Bit == 0 {
-			untried = append(untried, kind.Option)
-		}
-	}
-	if len(untried) > 0 {
-		text = wrap(i18n.Sprintf(faultsLeft, strings.Join(untried, i18n.TextIn("enumeration", ", ")))) + "\n"
-	}
+// describeOmissions returns the further lines of a pass, which say what it does not cover.
+func describeOmissions(result appcheck.Result) (text string) {
 	if result.FewerPauses {
-		text = wrap(i18n.Text(fewerPauses)) + "\n" + text
+		text += "\n" + wrap(i18n.Text(fewerPauses))
 	}
 	if result.SkipsWakeUps {
-		text += wrap(i18n.Text(manyWakeUps)) + "\n"
+		text += "\n" + wrap(i18n.Text(manyWakeUps))
 	}
 	if result.CutOff {
-		return text + wrap(i18n.Sprintf(cutOff, trace.Seconds(result.FollowedFor)))
+		text += "\n" + wrap(i18n.Sprintf(cutOff, trace.Seconds(result.FollowedFor)))
 	}
-	return text + i18n.Text(noneCutOff)
+	return text
 }
 
 func wrap(text string) string { return strings.TrimSuffix(drawing.Fill(logColumns, text), "\n") }
@@ -87,27 +82,7 @@ func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
 	if result.Processes > 2 {
 		text += wrap(i18n.Sprintf(twoProcesses, result.Processes)) + "\n"
 	}
-	return text + wrap(advice)
-}
-
-const progressInterval = 5 * time.Second
-
-// progress shows that a long exploration goes on. It does not use the log of the test, which go test prints only at
-// the end, and which must begin with the result.
-type progress struct {
-	output io.Writer
-	test   string
-	shown  time.Time
-}
-
-func newProgress(output io.Writer, test string) *progress { return &progress{output, test, time.Now()} }
-
-func (p *progress) show(soFar appcheck.Result) {
-	if time.Since(p.shown) >= progressInterval {
-		p.shown = time.Now()
-		share := min(100, 100*soFar.Steps/soFar.WorkLimit)
-		fmt.Fprintln(p.output, i18n.Sprintf(progressLine, p.test, drawing.Thousands(soFar.Runs), share))
-	}
+	return text + wrap(advice) + "\n" + wrap(i18n.Text(trySample))
 }
 
 // These say what a failing run needs, so that the reader can decide whether it can happen in production.

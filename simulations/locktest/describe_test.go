@@ -39,15 +39,19 @@ func TestWordsOfResults(t *testing.T) {
 	stoppedAfter := func(preemptions int) appcheck.Result {
 		return appcheck.Result{Runs: 20_000, Steps: 300_012, WorkLimit: 1_500_000, Processes: 3, Stopped: true, Preemptions: preemptions}
 	}
+	outOfTime := stoppedAfter(2)
+	outOfTime.OutOfTime = true
 	noExpiry := appcheck.Result{Runs: 6, Processes: 2}
 	for _, text := range []string{
 		describePass(stoppedAfter(3), boundsOf()),
 		describePass(noExpiry, triedBounds(noExpiry, boundsOf(MaxPause(time.Second)))),
 		describePass(appcheck.Result{Runs: 9000, Processes: 2, FewerPauses: true}, boundsOf()),
-		describeOmissions(appcheck.Result{FewerPauses: true, SkipsWakeUps: true}, boundsOf()),
-		describeOmissions(appcheck.Result{}, boundsOf()),
-		describeOmissions(appcheck.Result{CutOff: true, FollowedFor: appcheck.FollowTime}, boundsOf(Faults(1))),
-		describeOmissions(appcheck.Result{}, boundsOf(Faults(1, Fault(faults.AllKinds)))),
+		describePass(outOfTime, boundsOf()),
+		describePass(appcheck.Result{Runs: 1234, Processes: 3}, boundsOf(Sample(time.Second))),
+		describeOmissions(appcheck.Result{FewerPauses: true, SkipsWakeUps: true, CutOff: true, FollowedFor: appcheck.FollowTime}),
+		timeout{total: time.Minute, left: 50 * time.Second}.describe(outOfTime, boundsOf()),
+		timeout{total: time.Minute, left: 50 * time.Second}.describe(outOfTime, boundsOf(Sample(time.Hour))),
+		timeout{total: time.Minute, left: time.Second}.describe(outOfTime, boundsOf()),
 		describeStop(stoppedAfter(1), boundsOf()),
 		describeStop(stoppedAfter(-1), boundsOf(Faults(2))),
 		describeStop(stoppedAfter(-1), boundsOf(Expiries(3))),
@@ -56,11 +60,19 @@ func TestWordsOfResults(t *testing.T) {
 		fmt.Fprint(&out, text, "\n\n")
 	}
 
-	p := newProgress(&out, "TestOrders")
+	p := newProgress(&out, "TestOrders", 0)
 	p.show(appcheck.Result{Runs: 1}) // too early
 	p.shown = p.shown.Add(-progressInterval)
 	p.show(stoppedAfter(1))
 	p.show(stoppedAfter(2)) // too early again
+	p.began = p.began.Add(-adviceAfter)
+	for range 2 { // only the first line has the advice
+		p.shown = p.shown.Add(-progressInterval)
+		p.show(stoppedAfter(2))
+	}
+	p = newProgress(&out, "TestOrders", time.Minute)
+	p.began, p.shown = p.began.Add(-adviceAfter), p.shown.Add(-progressInterval)
+	p.show(appcheck.Result{Runs: 1234})
 	golden.Require(t, "results", out.String())
 }
 

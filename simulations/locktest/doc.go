@@ -65,9 +65,13 @@
 // Keys that your test creates, but your code never uses, do not slow the search. After KEYS, SCAN, DBSIZE, RANDOMKEY or
 // SORT, all keys count as used.
 //
-// When a run has failed, Explore spends 5,000 to 30,000 more steps on looking for a simpler one. The simplest run has
-// the fewest faults and pauses (a fault counts twice), then the fewest switches between processes, and then the fewest
-// steps. In the lab's folder, this command measures the speed of the search:
+// After 20,000 steps, Explore also tries random runs, and gives them one step for every seven of the search. They respect
+// the options, and the nth random run is always the same. If one fails, Explore removes the pauses, faults and
+// preemptions that the failure does not need, for up to 100,000 steps. A different run may still be simpler.
+//
+// When a run of the search has failed, Explore spends 5,000 to 30,000 more steps on looking for a simpler one. The
+// simplest run has the fewest faults and pauses (a fault counts twice), then the fewest switches between processes, and
+// then the fewest steps. In the lab's folder, this command measures the speed of the search:
 //
 //	go test -run '^$' -bench . -benchtime 1x ./simulations/internal/appcheck
 //
@@ -79,7 +83,8 @@
 //   - Steps take no time. No pause lasts until a timer of the paused process fires, or until a deadline that is only
 //     stored as a value.
 //   - A process that gets the same reply more than ten times at one instant sleeps for 100 ms, so that time passes.
-//   - If several cases of a select are ready, Go chooses one. Explore then repeats the search, but can miss a case.
+//   - If several cases of a select are ready, Go chooses one. Explore repeats a search in which it notices that, and
+//     repeats a small search up to 30 times, but it can still miss a case.
 //   - If a schedule gives two different runs while math/rand is used, it gets a fixed seed, so one sequence of delays is
 //     tried. The seed affects the whole test binary, so such runs execute one at a time, also with t.Parallel.
 //   - A client in a package variable cannot be used with the fault Crash, or in a later run.

@@ -26,10 +26,12 @@ import (
 // test creates the data, adds the processes with run.Process, calls run.Wait, and checks the data. It must start from
 // the same state every time, and is never called concurrently. It can be called several times for one run.
 //
-// If a run fails, Explore ends t with the simplest such run, and a command that repeats it. Runs with fewer
-// preemptions are tried first. If the work limit ends the exploration, the test fails, unless every run with up to two
-// preemptions was tried and the option Preemptions does not ask for more. A long exploration reports its progress on
-// standard error.
+// If a run fails, Explore ends t with the simplest such run that it finds, and a command that repeats it. Runs with
+// fewer preemptions are tried first. A long exploration also tries random runs, and reports its progress on standard
+// error. For a test that is too large, use [Sample].
+//
+// Explore stops at the work limit, or shortly before the timeout of go test, which all tests of a package share. The
+// test then fails, unless every run with up to two preemptions was tried and the option Preemptions asks for no more.
 //
 // Explore fixes the seed of math/rand only after a schedule has given two different runs, and says so. To find out whether
 // numbers are drawn then, or in a run that fails or is replayed, it sets a random seed. For each call of rand.Seed, it
@@ -40,6 +42,8 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	call := newCall(t)
 	s := defaultSettings()
 	s.schedule = call.requestedSchedule()
+	timeout := timeoutOf(t)
+	s.Deadline = timeout.stop
 	for _, option := range options {
 		if option.apply != nil {
 			option.apply(&s)
@@ -54,12 +58,14 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 		t.Fatal(i18n.Sprintf(cannotExplore, err))
 	case result.Failure != "":
 		t.Fatal(describeNeeds(result, s.Bounds) + describeFailure(result, call))
+	case !result.Covers(s.Bounds) && result.OutOfTime:
+		t.Fatal(timeout.describe(result, s.Bounds))
 	case !result.Covers(s.Bounds):
 		t.Fatal(describeStop(result, s.Bounds))
 	case s.schedule != "":
 		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + timeline(result))
 	default:
-		t.Log(describePass(result, triedBounds(result, s.Bounds)) + "\n" + describeOmissions(result, s.Bounds))
+		t.Log(describePass(result, triedBounds(result, s.Bounds)) + describeOmissions(result))
 		if s.Expiries > 0 && !result.Expired {
 			t.Log(i18n.Text(noExpiry))
 		}
@@ -82,7 +88,7 @@ func (s settings) execute(t *testing.T, program appcheck.Program) (appcheck.Resu
 	if s.schedule != "" {
 		return appcheck.Replay(t, program, s.Bounds, s.schedule)
 	}
-	return appcheck.ExploreObserved(t, program, s.Bounds, newProgress(os.Stderr, t.Name()).show)
+	return appcheck.ExploreObserved(t, program, s.Bounds, newProgress(os.Stderr, t.Name(), s.Sample).show)
 }
 
 // triedBounds allows no expiry if no run could have one.

@@ -1,6 +1,7 @@
 package locktest
 
 import (
+	"cmp"
 	"time"
 
 	"redislocklab/simulations/internal/appcheck"
@@ -19,6 +20,7 @@ type settings struct {
 func defaultSettings() settings {
 	s := settings{Bounds: appcheck.DefaultBounds()}
 	s.MaxSteps, s.EnoughSteps = 1_500_000, 300_000
+	s.AddsRandomRuns, s.RepeatsSmallSearch = true, true
 	return s
 }
 
@@ -91,12 +93,20 @@ func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions
 // not count. The default is five minutes. A run also fails after 10,000 steps.
 func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.TimeLimit = d }} }
 
-// MaxSteps limits the work: the steps of all runs together. Explore says when the test passes although they
-// are not enough. The default is 1,500,000 for the runs that it requires, and 300,000 once it has tried these.
+// MaxSteps limits the work: the steps of all runs together, except the random ones. Explore says when the test passes
+// although they are not enough. The default is 1,500,000 for the runs that it requires, and 300,000 once it has
+// tried these.
 //
 // So a large test may pass after a partial search, and go test -v says what was skipped. Without MaxPause and MaxSteps,
 // a test whose required runs need more than 300,000 steps goes on only with the pauses in which a TTL ends.
 func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps, s.EnoughSteps = n, 0 }} }
+
+// Sample tries only random runs, for d of real time, so that a test of any size gets a result. The runs respect the
+// other options, except MaxSteps, and come in the same order every time; a faster machine tries more of them. They find
+// most bugs within seconds, but a pass proves nothing about the runs that were not tried. d must be positive.
+func Sample(d time.Duration) Option {
+	return Option{func(s *settings) { s.Sample = cmp.Or(d, -1) }} // for the bounds, 0 would mean a search
+}
 
 // Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE. It follows the
 // schedule even if the other options exclude that run.

@@ -1,0 +1,93 @@
+package locktest
+
+import (
+	"fmt"
+	"io"
+	"testing"
+	"time"
+
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/trace"
+)
+
+// This file is about explorations that take long in real time: their progress, and the timeout of go test.
+
+const (
+	progressLine = "... %s is still running: %s runs, %d%% of the work limit"
+	sampleLine   = "... %s is still running: %s random runs so far"
+	fasterAnswer = "For a faster answer, use two processes, remove long sleeps, or add locktest.Sample(time.Minute), which tries random runs for that long."
+	timedOut     = "go test's timeout was about to expire, so only %s runs were tried. They pass, but the search is incomplete."
+	sampleIsCut  = "go test's timeout was about to expire before the time of locktest.Sample was over. Shorten that time, or raise go test -timeout."
+	startedLate  = "This test started too late to finish, because earlier tests used up the time of go test's timeout (%s). Make them faster, run this test alone with -run, or raise -timeout."
+)
+
+const (
+	progressInterval = 5 * time.Second
+	adviceAfter      = 10 * time.Second
+)
+
+// progress shows that a long exploration goes on. It does not use the log of the test, which go test prints only at
+// the end, and which must begin with the result.
+type progress struct {
+	output       io.Writer
+	test         string
+	samples      bool
+	began, shown time.Time
+	advised      bool
+}
+
+func newProgress(output io.Writer, test string, sample time.Duration) *progress {
+	return &progress{output: output, test: test, samples: sample > 0, began: time.Now(), shown: time.Now()}
+}
+
+func (p *progress) show(soFar appcheck.Result) {
+	if time.Since(p.shown) < progressInterval {
+		return
+	}
+	p.shown = time.Now()
+	runs := drawing.Thousands(soFar.Runs)
+	if p.samples {
+		fmt.Fprintln(p.output, i18n.Sprintf(sampleLine, p.test, runs))
+		return
+	}
+	text := i18n.Sprintf(progressLine, p.test, runs, min(100, 100*soFar.Steps/soFar.WorkLimit))
+	if !p.advised && time.Since(p.began) >= adviceAfter {
+		p.advised = true
+		text += "\n" + wrap(i18n.Text(fasterAnswer))
+	}
+	fmt.Fprintln(p.output, text) // in one write, because parallel tests share the output
+}
+
+// binaryStart is about when go test's timeout began to run.
+var binaryStart = time.Now()
+
+// timeout is go test's time limit, as one call of Explore sees it. It is zero with -timeout 0.
+type timeout struct {
+	total time.Duration // for all tests
+	stop  time.Time     // shortly before the test binary would panic
+	left  time.Duration // until stop, when the call began
+}
+
+// timeoutOf reserves a tenth of the timeout, and at most ten seconds, for the last run and the remaining tests.
+func timeoutOf(t *testing.T) timeout {
+	deadline, ok := t.Deadline()
+	if !ok {
+		return timeout{}
+	}
+	total := deadline.Sub(binaryStart)
+	stop := deadline.Add(-min(total/10, 10*time.Second))
+	return timeout{total, stop, time.Until(stop)}
+}
+
+// describe says that the timeout has ended an exploration before its required runs, and what to do about it.
+func (limit timeout) describe(result appcheck.Result, bounds appcheck.Bounds) string {
+	switch {
+	case limit.left < min(limit.total/2, max(adviceAfter, bounds.Sample)):
+		return wrap(i18n.Sprintf(startedLate, trace.Seconds(limit.total.Round(100*time.Millisecond))))
+	case bounds.Sample > 0:
+		return wrap(i18n.Text(sampleIsCut))
+	}
+	return wrap(i18n.Sprintf(timedOut, drawing.Thousands(result.Runs))) + "\n" + wrap(i18n.Text(fasterAnswer))
+}

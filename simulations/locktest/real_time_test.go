@@ -1,0 +1,76 @@
+package locktest
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
+)
+
+// childVariable is set in a second copy of the test binary, which runs TestChild with a timeout of its own.
+const childVariable = "LOCKTEST_TEST_CHILD"
+
+// takeSteps is a test with three processes, each of which takes n steps.
+func takeSteps(n int) func(*Run) {
+	return func(run *Run) {
+		for range 3 {
+			run.Process(func(ctx context.Context, _ *redis.Client) {
+				for range n {
+					Step(ctx, "query")
+				}
+			})
+		}
+		run.Wait()
+	}
+}
+
+func TestChild(t *testing.T) {
+	if os.Getenv(childVariable) == "" {
+		t.Skip("other tests run this one")
+	}
+	endless := func(t *testing.T) { Explore(t, takeSteps(300), MaxSteps(1<<30)) }
+	t.Run("parallel", func(t *testing.T) {
+		for _, name := range []string{"first", "second"} {
+			t.Run(name, func(t *testing.T) { t.Parallel(); endless(t) })
+		}
+	})
+	t.Run("late", endless)
+	t.Run("small", func(t *testing.T) { Explore(t, takeSteps(1)) })
+	t.Run("sampled", func(t *testing.T) { Explore(t, takeSteps(300), Sample(100*time.Millisecond)) })
+	t.Run("invalid", func(t *testing.T) { Explore(t, takeSteps(1), Sample(0)) })
+}
+
+// runChild returns the output of some subtests of TestChild, as one line.
+func runChild(t *testing.T, subtests, timeout string) string {
+	child := exec.Command(os.Args[0], "-test.v", "-test.parallel=2", "-test.run=^TestChild$/("+subtests+")", "-test.timeout="+timeout)
+	child.Env = append(os.Environ(), childVariable+"=1", "LAB_LANG=")
+	output, _ := child.CombinedOutput()
+	return strings.Join(strings.Fields(string(output)), " ")
+}
+
+func TestExploreStopsBeforeTheTimeout(t *testing.T) {
+	testlevel.Long(t) // a very busy machine may need more time to stop than a short timeout leaves
+	output := runChild(t, "parallel|late", "8s")
+	require.NotContains(t, output, "panic")
+	require.Equal(t, 2, strings.Count(output, "the search is incomplete. "+fasterAnswer), output)
+	require.Equal(t, 1, strings.Count(output, "earlier tests used up the time"), output)
+	require.Contains(t, output, "--- FAIL: TestChild/late")
+}
+
+func TestExploreWithoutATimeout(t *testing.T) {
+	output := runChild(t, "small|sampled|invalid", "0")
+	for _, text := range []string{
+		"all 6 runs pass", "--- PASS: TestChild/small",
+		sampleProvesLittle, "--- PASS: TestChild/sampled",
+		"Sample must be positive", "--- FAIL: TestChild/invalid",
+	} {
+		require.Contains(t, output, text)
+	}
+}
