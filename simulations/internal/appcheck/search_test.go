@@ -251,3 +251,18 @@ func TestSubscriptionThatDependsOnLaterSteps(t *testing.T) {
 	}, within(0, 0))
 	require.Contains(t, schedules, "AvCBA")
 }
+
+// A process that is held back cannot poll, so the polls of the others do not overtake it. If they counted
+// as preemptions, a run at the limit would have no step left.
+func TestPollOvertakesNoProcessThatCannotRun(t *testing.T) {
+	polls := func(ctx context.Context, client *redis.Client) {
+		client.SetNX(ctx, "lock", 1, 5500*time.Millisecond)
+		for range 5 {
+			client.Incr(ctx, "key")
+			time.Sleep(time.Second)
+		}
+	}
+	bounds := within(1, 0)
+	bounds.Preemptions = 1
+	require.Empty(t, explore(t, processes(polls, polls), bounds).Failure)
+}
