@@ -67,7 +67,8 @@
 //
 // After 20,000 steps, Explore also tries random runs, and gives them one step for every seven of the search. They respect
 // the options, and the nth random run is always the same. If one fails, Explore removes the pauses, faults and
-// preemptions that the failure does not need, for up to 100,000 steps. A different run may still be simpler.
+// preemptions that the failure does not need, and looks briefly for a failure with fewer pauses and faults. It stops
+// after 100,000 steps, and a different run may still be simpler.
 //
 // When a run of the search has failed, Explore spends 5,000 to 30,000 more steps on looking for a simpler one. The
 // simplest run has the fewest faults and pauses (a fault counts twice), then the fewest switches between processes, and

@@ -66,7 +66,7 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + timeline(result))
 	default:
 		t.Log(describePass(result, triedBounds(result, s.Bounds)) + describeOmissions(result))
-		if s.Expiries > 0 && !result.Expired {
+		if s.Expiries > 0 && !result.Expired && s.Sample == 0 {
 			t.Log(i18n.Text(noExpiry))
 		}
 		if result.Ambiguous {

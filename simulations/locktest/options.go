@@ -102,8 +102,11 @@ func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.Tim
 func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps, s.EnoughSteps = n, 0 }} }
 
 // Sample tries only random runs, for d of real time, so that a test of any size gets a result. The runs respect the
-// other options, except MaxSteps, and come in the same order every time; a faster machine tries more of them. They find
-// most bugs within seconds, but a pass proves nothing about the runs that were not tried. d must be positive.
+// other options, except MaxSteps, and come in the same order every time; a faster machine tries more of them. They often
+// find a bug within seconds, but a pass proves nothing about the runs that were not tried.
+//
+// d must be positive. The test fails if go test's timeout leaves less time than d. If your code leaves goroutines
+// behind, the sample ends early, after about 2,000 runs, because each of these stays in memory.
 func Sample(d time.Duration) Option {
 	return Option{func(s *settings) { s.Sample = cmp.Or(d, -1) }} // for the bounds, 0 would mean a search
 }

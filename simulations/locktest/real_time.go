@@ -3,6 +3,7 @@ package locktest
 import (
 	"fmt"
 	"io"
+	"strings"
 	"testing"
 	"time"
 
@@ -17,10 +18,10 @@ import (
 const (
 	progressLine = "... %s is still running: %s runs, %d%% of the work limit"
 	sampleLine   = "... %s is still running: %s random runs so far"
-	fasterAnswer = "For a faster answer, use two processes, remove long sleeps, or add locktest.Sample(time.Minute), which tries random runs for that long."
-	timedOut     = "go test's timeout was about to expire, so only %s runs were tried. They pass, but the search is incomplete."
-	sampleIsCut  = "go test's timeout was about to expire before the time of locktest.Sample was over. Shorten that time, or raise go test -timeout."
-	startedLate  = "This test started too late to finish, because earlier tests used up the time of go test's timeout (%s). Make them faster, run this test alone with -run, or raise -timeout."
+	fasterAnswer = "For a faster answer, use two processes, remove long sleeps, or add locktest.Sample(10*time.Second), which tries random runs for that long."
+	timedOut     = "go test's timeout was about to expire after %s runs. They pass, but the search is incomplete."
+	sampleIsCut  = "go test's timeout was about to expire after %s random runs. They pass, but locktest.Sample(%s) asks for more time. Shorten it, or raise -timeout."
+	startedLate  = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
 )
 
 const (
@@ -70,7 +71,8 @@ type timeout struct {
 	left  time.Duration // until stop, when the call began
 }
 
-// timeoutOf reserves a tenth of the timeout, and at most ten seconds, for the last run and the remaining tests.
+// timeoutOf reserves a tenth of the timeout, and at most ten seconds, for the last run and for the package's other kinds of
+// tests. All explorations stop at the same time.
 func timeoutOf(t *testing.T) timeout {
 	deadline, ok := t.Deadline()
 	if !ok {
@@ -83,11 +85,16 @@ func timeoutOf(t *testing.T) timeout {
 
 // describe says that the timeout has ended an exploration before its required runs, and what to do about it.
 func (limit timeout) describe(result appcheck.Result, bounds appcheck.Bounds) string {
-	switch {
-	case limit.left < min(limit.total/2, max(adviceAfter, bounds.Sample)):
-		return wrap(i18n.Sprintf(startedLate, trace.Seconds(limit.total.Round(100*time.Millisecond))))
-	case bounds.Sample > 0:
-		return wrap(i18n.Text(sampleIsCut))
+	var lines []string
+	if limit.left < min(limit.total/2, max(adviceAfter, bounds.Sample)) {
+		lines = append(lines, wrap(i18n.Sprintf(startedLate, trace.Seconds(limit.total.Round(100*time.Millisecond)))))
 	}
-	return wrap(i18n.Sprintf(timedOut, drawing.Thousands(result.Runs))) + "\n" + wrap(i18n.Text(fasterAnswer))
+	switch runs := drawing.Thousands(result.Runs); {
+	case result.Runs == 0 && len(lines) > 0: // the test has had no time at all
+	case bounds.Sample > 0:
+		lines = append(lines, wrap(i18n.Sprintf(sampleIsCut, runs, bounds.Sample)))
+	default:
+		lines = append(lines, wrap(i18n.Sprintf(timedOut, runs)), wrap(i18n.Text(fasterAnswer)))
+	}
+	return strings.Join(lines, "\n")
 }

@@ -59,7 +59,7 @@ func (b Bounds) check() error {
 	case b.MaxPause < 0:
 		return i18n.Errorf("the option MaxPause must not be negative")
 	case b.Sample < 0:
-		return i18n.Errorf("the option Sample must be positive")
+		return i18n.Errorf("the duration of the option Sample must be positive")
 	case b.TimeLimit <= 0 || b.MaxSteps <= 0:
 		return i18n.Errorf(missingLimit)
 	case b.Kinds == 0 || b.Kinds&^faults.AllKinds != 0:

@@ -22,7 +22,8 @@
 // so on, until no run is left or the work limit is reached. After a failure, it looks a little longer for a simpler one.
 //
 // A large program has too many runs for that. So a long search also tries random runs, and Bounds.Sample tries only
-// those (random.go). A random run that fails is simplified by removing its detours one by one (route.go).
+// those (random.go). A random run is a list of detours from the first choices (route.go). If it fails, those that the
+// failure does not need are removed (simplify.go).
 //
 // # What keeps the number of runs small
 //

@@ -14,6 +14,7 @@ type fact struct {
 	kind    factKind
 	process int
 	point   string        // of a step
+	place   place         // in a random run
 	at      time.Duration // when a TTL ends
 }
 
@@ -22,6 +23,7 @@ type factKind int
 const (
 	keyIsTouched       factKind = iota // a process uses a key of the setup whose TTL ends at that time
 	subscribesAfter                    // the process subscribes after a step at that point
+	subscribesAt                       // a process subscribes after the step at that place
 	beginsWithDeadline                 // the context of the first step of the process has a deadline
 	worksInBackground                  // a goroutine of the process wakes up after the process has returned
 )

@@ -1,7 +1,6 @@
 package appcheck
 
 import (
-	"slices"
 	"time"
 )
 
@@ -28,14 +27,31 @@ func (e *exploration) sample() error {
 			return nil
 		}
 		x, err := e.tryRandomRun()
-		if err == nil && e.randomRuns == 1 && x.failure == "" {
-			err = e.checkRepeats(x)
+		if err == nil && x.failure == "" {
+			err = e.checkSampleRepeats(x)
 		}
 		if err != nil || !time.Now().Before(end) {
 			return err
 		}
 	}
 	return nil
+}
+
+// checkSampleRepeats requires that the first run repeats. A later one may differ because of a select, so the first few
+// with a sleep are repeated only to find delays from math/rand, which often occur only under contention.
+func (e *exploration) checkSampleRepeats(x *execution) error {
+	if e.randomRuns == 1 {
+		return e.checkRepeats(x)
+	}
+	if x.redundant || x.time.slept == 0 || e.repeated >= repeatedRuns {
+		return nil
+	}
+	e.repeated++
+	again, err := e.executeAndFollow(plan{steps: x.history.steps})
+	if err != nil || isSameRun(x, again) {
+		return err
+	}
+	return e.checkOwnDraws(x.history.steps)
 }
 
 // addRandomRuns gives the random runs their share of a long search. They have an exploration of their own, so they
@@ -50,7 +66,8 @@ func (e *exploration) addRandomRuns() (found bool, err error) {
 		_, err = s.tryRandomRun()
 	}
 	if s.simplest != nil { // the failure has to be repeated under the same conditions
-		e.simplest, e.bounds, e.known, e.precautions, e.inspects = s.simplest, s.bounds, s.known, s.precautions, s.inspects
+		e.simplest, e.bounds, e.known = s.simplest, s.bounds, s.known
+		e.precautions, e.probing, e.inspects = s.precautions, s.probing, s.inspects
 	}
 	return s.simplest != nil, err
 }
@@ -58,10 +75,12 @@ func (e *exploration) addRandomRuns() (found bool, err error) {
 // tryRandomRun executes the next random run. If it fails, its simplified form becomes e.simplest. The first run takes
 // no detour, and shows whether the program can be explored at all.
 func (e *exploration) tryRandomRun() (*execution, error) {
-	x, err := e.executeAndFollow(plan{route: &route{seed: e.randomRuns}, watchNetwork: e.randomRuns == 0})
-	e.randomRuns++
+	x, err := e.executeAndFollow(plan{route: randomRoute(e.randomRuns, e.plainLength), watchNetwork: e.randomRuns == 0})
 	if err != nil {
 		return nil, err
+	}
+	if e.randomRuns++; e.randomRuns == 1 {
+		e.plainLength = len(x.history.steps)
 	}
 	e.result.Steps = e.steps
 	if x.failure == "" {
@@ -73,58 +92,8 @@ func (e *exploration) tryRandomRun() (*execution, error) {
 	}
 	e.count(x)
 	e.simplest = x
-	if err := e.simplify(); err != nil {
+	if err := e.checkSeed(x); err != nil {
 		return nil, err
 	}
-	return x, e.checkSeed(e.simplest)
-}
-
-// simplifyingRandomWork limits the steps that simplify takes.
-const simplifyingRandomWork = 100_000
-
-// simplify removes the detours of e.simplest that its failure does not need. It removes several at once, too, because
-// one detour often undoes another.
-func (e *exploration) simplify() error {
-	limit := e.steps + simplifyingRandomWork
-	for shorter := true; shorter; {
-		shorter = false
-		for _, detours := range withFewer(e.simplest.router.taken) {
-			if e.simplest.failedOuterTest || e.steps >= limit || e.isOutOfTime() {
-				return nil
-			}
-			x, err := e.executeAndFollow(plan{route: &route{detours: detours}})
-			if err != nil {
-				return err
-			}
-			if shorter = x.failure != ""; shorter {
-				e.simplest = x
-				break
-			}
-		}
-	}
-	return nil
-}
-
-// withFewer returns lists that lack some of the detours: first stretches of half, a quarter and so on, down to single
-// detours. Then come shortcuts, in which a detour leads straight to the goal of the next one, and the lists without any two.
-func withFewer(detours []detour) (lists [][]detour) {
-	const maxPairs = 20 // detours among which all pairs are tried
-	without := func(list []detour, from, to int) []detour { return slices.Concat(list[:from], list[to:]) }
-	n := len(detours)
-	for size := n; size > 0; size /= 2 {
-		for from := 0; from+size <= n; from += size {
-			lists = append(lists, without(detours, from, from+size))
-		}
-	}
-	for i := range n - 1 {
-		shortcut := without(detours, i, i+1)
-		shortcut[i].at = detours[i].at
-		lists = append(lists, shortcut)
-	}
-	for i := 0; i < n && n <= maxPairs; i++ {
-		for j := range i {
-			lists = append(lists, without(without(detours, i, i+1), j, j+1))
-		}
-	}
-	return lists
+	return x, e.simplify()
 }

@@ -2,7 +2,9 @@ package appcheck
 
 import (
 	"context"
+	"math/rand"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -113,7 +115,7 @@ func TestSampleRefusesDataThatOutlivesARun(t *testing.T) {
 		runs++
 		processes(takesSteps(runs))(run)
 	}, sampling(DefaultBounds(), time.Minute))
-	require.Error(t, err)
+	require.EqualError(t, err, notRepeatable)
 }
 
 // The bug needs seven preemptions, and the search does not get beyond two.
@@ -157,4 +159,38 @@ func TestRandomRunsLeaveTheSearchAlone(t *testing.T) {
 	require.NoError(t, e.searchRepeatedly())
 	require.Equal(t, without, e.result)
 	require.InDelta(t, bounds.MaxSteps/stepsPerRandomStep, e.sampler.steps, 200)
+}
+
+func TestRandomRunsHaveLateFaults(t *testing.T) {
+	runs, _ := randomRuns(t, 120, processes(takesSteps(200)), within(0, Crash))
+	require.True(t, slices.ContainsFunc(runs, func(x *execution) bool { return x.history.faultAt > 150 }))
+}
+
+func TestRandomRunsDoNotStopForASubscriptionThatDoesNotCome(t *testing.T) {
+	runs, _ := randomRuns(t, 100, processes(func(ctx context.Context, client *redis.Client) {
+		for i := range 20 {
+			if client.Get(ctx, "key"); i == 0 {
+				_ = client.Subscribe(ctx, "news").Close()
+			}
+		}
+	}, takesSteps(1)), within(0, 0))
+	var stops []string
+	for _, x := range runs {
+		if before, _, found := strings.Cut(x.history.schedule(), "v"); found {
+			stops = append(stops, strings.ReplaceAll(before, "B", ""))
+		}
+	}
+	require.Equal(t, []string{"A"}, slices.Compact(stops))
+}
+
+// The first run has no contention, so it draws no number.
+func TestSampleFixesTheSeedForJitter(t *testing.T) {
+	retries := func(ctx context.Context, client *redis.Client) {
+		for !client.SetNX(ctx, "lock", 1, 0).Val() {
+			time.Sleep(time.Duration(1+rand.Intn(1000)) * time.Millisecond)
+		}
+		client.Del(ctx, "lock")
+	}
+	e := newExploration(t, processes(retries, retries), sampling(within(0, 0), time.Minute), facts{})
+	require.ErrorIs(t, e.sample(), errNeedsSeed)
 }

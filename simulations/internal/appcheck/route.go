@@ -3,6 +3,7 @@ package appcheck
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
@@ -14,8 +15,10 @@ import (
 
 // route says which detours a run takes: random ones if seed is not 0, and otherwise those in the list.
 type route struct {
-	seed    int
-	detours []detour
+	seed        int
+	odds        int // one in so many steps has a random detour
+	detours     []detour
+	cheaperThan int // limits router.cost of a random run; 0: only the bounds do
 }
 
 // detour is a preemption, a pause, a fault or a variant.
@@ -30,9 +33,12 @@ type place struct {
 	nth  int
 }
 
-// detourOdds are the odds against a detour at a step. The random runs use them in turn, because a bug early in a run
-// needs frequent detours, and a late one needs rare ones.
-var detourOdds = []int{3, 6, 12, 24}
+// randomRoute returns the route of the nth random run, given the number of steps in a run without detours. The runs
+// take turns with frequent detours and with rare ones, because frequent ones use up the faults before the late steps.
+func randomRoute(n, length int) *route {
+	odds := []int{3, 6, 12, 24, length / 2, length}
+	return &route{seed: n, odds: max(2, odds[n%len(odds)])}
+}
 
 // router picks the steps of a run that has a route.
 type router struct {
@@ -41,6 +47,8 @@ type router struct {
 	ahead  []detour   // those of the list that have not been taken
 	taken  []detour
 	visits map[string]int // by the name of a place
+	cost   int            // of the faults and pauses so far
+	last   place          // of the latest step
 }
 
 func newRouter(x *execution, r route) router {
@@ -53,17 +61,20 @@ func newRouter(x *execution, r route) router {
 
 // pick returns the next step. It keeps plan.steps at the steps up to the last detour, from which a replay continues alone.
 func (r *router) pick(choices []search.Choice) string {
+	indexOf := func(step string) int {
+		return slices.IndexFunc(choices, func(c search.Choice) bool { return c.Step == step })
+	}
 	step := choices[0].Step
 	if r.random != nil {
 		r.ahead = r.drawDetours(choices)
 	}
 	for {
 		at := r.placeOf(step)
-		i := slices.IndexFunc(r.ahead, func(d detour) bool {
-			return d.at == at && slices.ContainsFunc(choices, func(c search.Choice) bool { return c.Step == d.step })
-		})
+		i := slices.IndexFunc(r.ahead, func(d detour) bool { return d.at == at && indexOf(d.step) >= 0 })
 		if i < 0 {
 			r.visits[at.name]++
+			r.last = at
+			r.cost += choices[indexOf(step)].Faults
 			return step
 		}
 		step = r.ahead[i].step
@@ -75,17 +86,30 @@ func (r *router) pick(choices []search.Choice) string {
 // drawDetours returns the detours that lead to a random choice. A fault of another process needs two, the switch to
 // that process and the fault, so that each can be removed alone.
 func (r *router) drawDetours(choices []search.Choice) []detour {
-	odds := detourOdds[r.x.plan.route.seed%len(detourOdds)]
-	if len(choices) == 1 || r.random.IntN(odds) != 0 {
+	if r.random.IntN(r.x.plan.route.odds) != 0 {
 		return nil
 	}
-	first, step := choices[0].Step, choices[1+r.random.IntN(len(choices)-1)].Step
+	others := slices.DeleteFunc(slices.Clone(choices[1:]), func(c search.Choice) bool { return r.stopsInVain(c) || r.costsTooMuch(c) })
+	if len(others) == 0 {
+		return nil
+	}
+	first, step := choices[0].Step, others[r.random.IntN(len(others))].Step
 	if p, nth := r.x.processOfStep(step); p != nil {
 		if plain := schedule.Step(p.Name, nth); plain != first && plain != step {
 			return []detour{{r.placeOf(first), plain}, {r.placeOf(plain), step}}
 		}
 	}
 	return []detour{{r.placeOf(first), step}}
+}
+
+func (r *router) costsTooMuch(c search.Choice) bool {
+	limit := r.x.plan.route.cheaperThan
+	return limit > 0 && r.cost+c.Faults >= limit
+}
+
+// stopsInVain reports whether a choice stops before a SUBSCRIBE at a place where no run has had one.
+func (r *router) stopsInVain(c search.Choice) bool {
+	return strings.HasSuffix(c.Step, schedule.BeforeSubscribe) && !r.x.knowledge.has(fact{kind: subscribesAt, place: r.placeOf(c.Step)})
 }
 
 func (r *router) placeOf(step string) place {

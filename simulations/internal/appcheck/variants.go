@@ -117,6 +117,7 @@ func (f subscriptionFilter) learn(x *execution, graph *search.Graph[fingerprint]
 type lastStep struct {
 	point           string
 	taken           fingerprint // of the run up to this step
+	place           place       // only in a run with a route
 	beforeSubscribe bool        // its next call of Subscribe is a step
 	subscribed      atomic.Bool
 }
@@ -155,6 +156,9 @@ func (p *process) beforeSubscribe() {
 	}
 	p.x.knowledge.note(fact{kind: subscribesAfter, process: p.Index, point: last.point})
 	p.x.knowledge.noteSubscription(last.taken)
+	if p.x.plan.route != nil {
+		p.x.knowledge.note(fact{kind: subscribesAt, place: last.place})
+	}
 	if last.beforeSubscribe {
 		last.subscribed.Store(true)
 		token := p.NewRunToken()
