@@ -262,7 +262,11 @@ func TestPollOvertakesNoProcessThatCannotRun(t *testing.T) {
 			time.Sleep(time.Second)
 		}
 	}
+	pollsLater := func(ctx context.Context, client *redis.Client) {
+		time.Sleep(300 * time.Millisecond)
+		polls(ctx, client)
+	}
 	bounds := within(1, 0)
 	bounds.Preemptions = 1
-	require.Empty(t, explore(t, processes(polls, polls), bounds).Failure)
+	require.Empty(t, explore(t, processes(polls, pollsLater), bounds).Failure)
 }
