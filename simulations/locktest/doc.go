@@ -65,7 +65,7 @@
 // Keys that your test creates, but your code never uses, do not slow the search. After KEYS, SCAN, DBSIZE, RANDOMKEY or
 // SORT, all keys count as used.
 //
-// After 20,000 steps, Explore also tries random runs, and gives them one step for every seven of the search. They respect
+// After 20,000 steps, Explore also tries random runs, and gives them one step for every ten of the search. They respect
 // the options, and the nth random run is always the same. If one fails, Explore removes the pauses, faults and
 // preemptions that the failure does not need, and looks briefly for a failure with fewer pauses and faults. It stops
 // after 100,000 steps, and a different run may still be simpler.

@@ -11,7 +11,7 @@ const (
 	// A search begins its random runs after randomRunsAfter steps. From then on, it keeps them at one step for every
 	// stepsPerRandomStep of its own.
 	randomRunsAfter    = 20_000
-	stepsPerRandomStep = 7
+	stepsPerRandomStep = 10
 )
 
 // sample tries only random runs, for Bounds.Sample of real time.
