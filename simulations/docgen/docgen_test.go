@@ -17,7 +17,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"README.md":                           "side-by-side stage-comparison stage-verdicts article2-comparison",
 		"simulations/docs/articles.md":        "article-verdicts",
 		"simulations/docs/beyond.md":          "race sql sql beyond-verdicts diff",
-		"simulations/docs/choosing-a-lock.md": "code code code code code code sql code shop-table",
+		"simulations/docs/choosing-a-lock.md": "code code code code code code code sql code shop-table",
 		"simulations/docs/commands.md":        "commands optional-locks without-make",
 		"simulations/docs/judge-your-lock.md": "judge",
 		"simulations/docs/measurements.md":    "library-verdicts library-verdicts",
@@ -33,7 +33,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"stage2_owner_token/README.md":        "code race code code race",
 		"stage3_lua/README.md":                "code race code code race",
 		"stage4_blocking/README.md":           "code code race code code race race",
-		"stage5_renewal/README.md":            "code race code code race code code race",
+		"stage5_renewal/README.md":            "code race code code race code code code race",
 	}
 	for path, blocks := range want {
 		text, err := os.ReadFile(filepath.Join("../..", path))
