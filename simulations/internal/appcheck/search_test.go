@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -237,14 +238,14 @@ func TestProcessStopsOnlyBeforeASubscriptionThatComes(t *testing.T) {
 func TestSubscriptionThatDependsOnLaterSteps(t *testing.T) {
 	schedules := map[string]bool{}
 	explore(t, func(run *Run) {
-		last := ""
+		var last atomic.Value // A reads it after a sleep, without a step
 		sets := func(name string) function {
-			return func(ctx context.Context, _ *redis.Client) { Step(ctx, "set"); last = name }
+			return func(ctx context.Context, _ *redis.Client) { Step(ctx, "set"); last.Store(name) }
 		}
 		defer func() { schedules[run.x.history.schedule()] = true }()
 		processes(func(ctx context.Context, client *redis.Client) {
 			client.Get(ctx, "key")
-			if time.Sleep(time.Second); last == "B" {
+			if time.Sleep(time.Second); last.Load() == "B" {
 				_ = client.Subscribe(ctx, "news").Close()
 			}
 		}, sets("B"), sets("C"))(run)
