@@ -79,7 +79,8 @@ func badDay(p printed) []badCase {
 		{name: "a nested call finds the lock busy", want: errBusy, work: func(d day, ctx context.Context) error {
 			return d.call(ctx, dayWait/2, func(context.Context) error { return nil })
 		}},
-		{name: "the password is wrong", before: day.changePassword, reply: "WRONGPASS", after: func(d day) { d.configure("requirepass", "") }},
+		// The first attempt can still fail with EOF on a closed connection, and withRueidislock makes one per second.
+		{name: "the password is wrong", wait: 3500 * time.Millisecond, before: day.changePassword, reply: "WRONGPASS", after: func(d day) { d.configure("requirepass", "") }},
 		{name: "the servers are dead", before: day.kill, want: syscall.ECONNREFUSED, after: day.restart},
 		{name: "the servers are dead and the TTL is short", ttl: dayWait / 2, noDeadline: true, before: day.kill, want: syscall.ECONNREFUSED, after: day.restart},
 		{name: "the servers die during the wait", ttl: longTTL, wait: outage, want: syscall.ECONNREFUSED, after: day.restart,
