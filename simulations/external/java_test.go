@@ -109,9 +109,14 @@ func TestLateUnlockOfRedissonReleasesTheNextAcquisition(t *testing.T) {
 	p := New(commands.Java("adapters.RedissonLock", buildAdapters(t)), ".")
 	defer p.Close()
 	bounds := sequences.Bounds{Length: 4, Faults: 1, OwnClock: true}
-	report, err := sequences.Replay(t, p.Subject(), bounds, "Seq:a1.try,wait,a1.unlock-late,a1.try")
-	require.NoError(t, err)
-	require.Equal(t, verdict.Broken, report.Verdict, "%s", report)
+	for sequence, want := range map[string]verdict.Verdict{
+		"Seq:a1.try,wait,a1.unlock-late,a1.try": verdict.Broken,
+		"Seq:a1.try,a1.unlock-late,a1.try":      verdict.Holds, // the old key still exists, so the release only lowers its count
+	} {
+		report, err := sequences.Replay(t, p.Subject(), bounds, sequence)
+		require.NoError(t, err)
+		require.Equal(t, want, report.Verdict, "%s", report)
+	}
 }
 
 // useCompiler replaces javac by a shell script.
