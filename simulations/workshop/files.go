@@ -13,6 +13,7 @@ import (
 	"unicode/utf16"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/internal/task"
 	"redislocklab/simulations/userlock"
 )
@@ -209,7 +210,7 @@ func readCode(path string) ([]byte, error) {
 func markedScript(files userlock.Files) string {
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if bytes.HasPrefix(files[name], []byte(byteOrderMark)) && filepath.Ext(name) == ".lua" && embeds(files, name) {
-			return i18n.Sprintf("%s begins with a byte-order mark, so Redis cannot compile it. Save it again, and choose the encoding UTF-8 without BOM.", name)
+			return sim.ByteOrderMarkAdvice(name)
 		}
 	}
 	return ""

@@ -14,6 +14,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/trace"
 )
 
@@ -94,11 +95,25 @@ var scriptSHA = regexp.MustCompile(` script: [0-9a-f]{40},`)
 func scriptError(cmd redis.Cmder, err error) string {
 	_, fromRedis := errors.AsType[redis.Error](err)
 	code, _, _ := strings.Cut(err.Error(), " ")
+	if fromRedis && code == "ERR" && sendsByteOrderMark(cmd) {
+		return ByteOrderMarkAdvice(i18n.Text("The script")) // Redis only reports an invalid character
+	}
 	runsScript := strings.HasPrefix(cmd.Name(), "eval") || cmd.Name() == "exec"
 	if !runsScript || !fromRedis || slices.Contains(refusals, code) {
 		return ""
 	}
 	return scriptSHA.ReplaceAllString(err.Error(), "")
+}
+
+// sendsByteOrderMark reports whether EVAL or SCRIPT LOAD sends a script that was saved as UTF-8 with a byte-order mark.
+func sendsByteOrderMark(cmd redis.Cmder) bool {
+	position, hasText := map[string]int{"eval": 1, "script": 2}[cmd.Name()]
+	return hasText && position < len(cmd.Args()) && strings.HasPrefix(fmt.Sprint(cmd.Args()[position]), "\ufeff")
+}
+
+// ByteOrderMarkAdvice explains why Redis rejects a script that looks correct in an editor.
+func ByteOrderMarkAdvice(script string) string {
+	return i18n.Sprintf("%s begins with a byte-order mark, so Redis cannot compile it. Save it again, and choose the encoding UTF-8 without BOM.", script)
 }
 
 // OtherReply is the text of a reply that is no single value.
