@@ -149,6 +149,31 @@ func TestAdviceAboutALateRequest(t *testing.T) {
 	}
 }
 
+func TestLateReleaseHasItsOwnGuidance(t *testing.T) {
+	late := resultOf(t, "token of the process", "", "Seq:a1.try,wait,a1.unlock-late,a1.try")
+	c := Conclusion{Verdict: verdict.Broken, Violations: []Finding{late}}
+	require.Equal(t, TwoHolders, late.Consequence())
+	require.Empty(t, c.Solution(late))
+	text := strings.Join(c.GuidanceInMarkdown(), " ")
+	require.Regexp(t, "delayed in the network.*same lock object.*new owner token.*only after.*new object", text)
+	require.NotRegexp(t, "Do not use|make stage|other violations", text)
+
+	c.Violations = append(c.Violations, resultOf(t, "waits", "lost-reply", ""))
+	require.Contains(t, strings.Join(c.GuidanceInMarkdown(), " "), "other violations")
+}
+
+func TestFalseLossIsADelayOnlyIfSomethingWentWrong(t *testing.T) {
+	found := resultOf(t, "tells; ends at once", "", "A", judge.Told)
+	require.Equal(t, trace.FalseLoss, found.conflict().Conflict.Kind, found.Run)
+	require.Equal(t, Failure, found.Consequence())
+
+	plain := found.Run.Trace
+	for _, kind := range []trace.Kind{trace.Stopped, trace.Lost, trace.ReplyLost, trace.CutOff} {
+		found.Run.Trace = append(trace.Trace{{Kind: kind}}, plain...)
+		require.Equal(t, Delay, found.Consequence(), kind)
+	}
+}
+
 func TestAdviceNamesThePartOfTheLesson(t *testing.T) {
 	for _, test := range []struct {
 		lock, race, command string

@@ -252,8 +252,8 @@ func (f Finding) Failure() string {
 // It is "" for other runs.
 func (f Finding) Remark() string {
 	if f.releasesLaterAcquisition() {
-		return i18n.Text("A release has arrived late, and has deleted the key of a later acquisition. " +
-			"Each acquisition needs a new owner token, which the release compares: one for each lock object or process is not enough.")
+		return i18n.Text("A release arrived late and deleted the key of a later acquisition. " +
+			"It can tell the two apart only if each acquisition has a new owner token.")
 	}
 	if f.renewalCreatesKey() {
 		return i18n.Text("A renewal has arrived late, and has created the key again. " +

@@ -119,6 +119,9 @@ func (c Conclusion) notTested() (sentences []string) {
 	case c.Verdict == verdict.Holds:
 		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and other sequences of calls."))
 	}
+	if c.Verdict == verdict.Holds {
+		sentences = append(sentences, i18n.Text("Goroutines or threads that share one lock object."))
+	}
 	if _, untried := c.sequenceScope(); untried != "" {
 		sentences = append(sentences, untried)
 	}
