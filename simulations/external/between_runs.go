@@ -104,7 +104,24 @@ type scripts struct {
 	mu     sync.Mutex
 	loaded map[string]string // texts by SHA-1
 	tried  map[string]bool   // the program ran it before it loaded it, so it does that again if the server replies NOSCRIPT
+
+	forgotten bool // this run has emptied the script cache, so the program must get NOSCRIPT
 }
+
+func (s *scripts) setForgotten(forgotten bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.forgotten = forgotten
+}
+
+func (s *scripts) areForgotten() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.forgotten
+}
+
+// ForgetScripts is for package sequences. It ends the insertion of texts for the rest of the run.
+func (h *holder) ForgetScripts() { h.process.scripts.setForgotten(true) }
 
 // insertTexts replaces EVALSHA by EVAL for these scripts.
 func (s *scripts) insertTexts(r *request) {
@@ -119,7 +136,7 @@ func (s *scripts) insertTexts(r *request) {
 			if sha := fmt.Sprintf("%x", sha1.Sum([]byte(command[2]))); !s.tried[sha] {
 				s.loaded[sha] = command[2]
 			}
-		case len(command) > 1 && strings.EqualFold(command[0], "evalsha"):
+		case len(command) > 1 && strings.EqualFold(command[0], "evalsha") && !s.forgotten:
 			sha := strings.ToLower(command[1])
 			if text, loaded := s.loaded[sha]; loaded {
 				r.commands[i] = append([]string{"eval", text}, command[2:]...)

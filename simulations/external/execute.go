@@ -34,13 +34,13 @@ func execute(ctx context.Context, server *upstream, r *request) reply {
 	case isNetworkError(err):
 		return reply{err: "ERR " + err.Error()}
 	case r.transaction:
-		return reply{values: []any{x.replyTo(x.cmds[len(x.cmds)-1], err)}}
+		return reply{values: []any{x.replyTo(x.cmds[len(x.cmds)-1], err)}, first: err}
 	}
 	var values []any
 	for _, cmd := range x.cmds {
 		values = append(values, x.replyTo(cmd, err))
 	}
-	return reply{values: values}
+	return reply{values: values, first: err}
 }
 
 // queue returns the reply to a command after MULTI. If the server cannot be reached, the program learns that at EXEC.
@@ -137,11 +137,16 @@ func (x *exchange) replyTo(cmd redis.Cmder, first error) any {
 		return errors.New("ERR " + err.Error())
 	case sent:
 		return text
-	case cmd.Name() == "evalsha": // a real server does not get it before the run has seen the text of the script
+	case cmd.Name() == "evalsha" && !refusesWrite(first): // a real server does not get it before the run has seen the text of the script
 		return serverError("NOSCRIPT No matching script. Please use EVAL.")
 	default:
 		return cmp.Or(err, first, error(redis.ErrClosed))
 	}
+}
+
+// refusesWrite reports whether the error is about the state of the server, and not about the command.
+func refusesWrite(err error) bool {
+	return redis.HasErrorPrefix(err, "READONLY") || redis.HasErrorPrefix(err, "OOM")
 }
 
 // isNetworkError reports whether there is no reply of Redis.

@@ -12,6 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
 )
@@ -148,7 +150,8 @@ func (p *process) execute(r *request, run func() reply) {
 	p.mu.Unlock()
 	p.progress.Add(1)
 	p.shifted.toProgram(answer.values)
-	if answer.err != "" || answer.disconnect {
+	lostScript := redis.HasErrorPrefix(answer.first, "NOSCRIPT") && p.scripts.areForgotten()
+	if answer.err != "" || answer.disconnect || refusesWrite(answer.first) || lostScript {
 		p.history.commandFailed()
 	}
 	r.answer <- answer
@@ -167,6 +170,7 @@ func (p *process) finishCall(answer func(*request) reply) bool {
 	p.inRun.Store(false)
 	p.inRealTime.Store(false)
 	p.shifted.set(nil)
+	p.scripts.setForgotten(false)
 	if p.stopServing != nil {
 		p.stopServing()
 		p.stopServing = nil

@@ -33,6 +33,7 @@ type origin struct {
 type reply struct {
 	values     []any
 	err        string // the reply to everything
+	first      error  // of the commands, as the server has replied
 	disconnect bool   // the connection breaks instead
 }
 

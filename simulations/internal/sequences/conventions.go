@@ -18,6 +18,9 @@ type conventions struct {
 	releases bool             // Unlock frees the lock at once
 	reusable bool             // an object can acquire again after Unlock
 	counts   bool             // a holder can acquire again, and then holds the lock until its second Unlock
+
+	resends    bool // the client sends a release again if its connection breaks
+	usesHashes bool // the lock runs a script by its hash
 }
 
 // terms are what a success gives to the caller.
@@ -47,8 +50,8 @@ func (m method) ttl() time.Duration {
 	return world.TTL
 }
 
-// learn finds the conventions. If that is impossible, it returns the report for the whole search.
-func (s *search) learn() *verdict.Report {
+// learn finds the conventions, with more lessons for those that only select steps. If that is impossible, it returns the report for the whole search.
+func (s *search) learn(more ...func(*run)) *verdict.Report {
 	c := &s.conventions
 	c.terms = map[method]terms{}
 	lessons := []func(*run){
@@ -57,7 +60,7 @@ func (s *search) learn() *verdict.Report {
 		func(r *run) { r.learnTerms(tryLockLong) },
 		func(r *run) { r.learnTerms(waitingLock) },
 	}
-	for _, lesson := range lessons { // if one panics, the search finds that again, with a sequence
+	for _, lesson := range append(lessons, more...) { // if one panics, the search finds that again, with a sequence
 		r := s.newRun(nil)
 		r.learning = true
 		if found := r.inBubble(func() { lesson(r) }); found.final {
@@ -96,6 +99,22 @@ func (r *run) learnReuse() {
 	r.call(a, tryLock)
 	r.call(a, unlock)
 	r.conventions.reusable = r.call(a, tryLock).ok
+}
+
+// learnResending leaves the decision to the client of a program, as the race resent does.
+func (r *run) learnResending() {
+	if a := r.objects[firstObject]; r.call(a, tryLock).ok {
+		r.callWith(a, unlock, resendRequest)
+		r.conventions.resends = len(r.late) > 0 && r.witnessAcquires(a.name)
+	}
+}
+
+// learnHashes provokes EVALSHA, which roundTrip notes. A lock may send the text of a script the first time.
+func (r *run) learnHashes() {
+	for _, m := range []method{tryLock, unlock, tryLock, unlock} {
+		r.call(r.objects[firstObject], m)
+		r.forgetScripts()
+	}
 }
 
 func (r *run) learnCounting() {

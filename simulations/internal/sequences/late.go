@@ -14,7 +14,8 @@ import (
 	"redislocklab/simulations/trace"
 )
 
-// lateRequest is a release or a renewal that the network holds back. For its process, it is a lost request.
+// lateRequest is a release or a renewal that the network holds back. For its process, it is a lost request, unless
+// the client resends it.
 type lateRequest struct {
 	process *process
 	cmds    []redis.Cmder
@@ -23,16 +24,22 @@ type lateRequest struct {
 
 func writes(cmd redis.Cmder) bool { return sim.MayBeLate(cmd.Name()) }
 
-// holdBack applies the fault delayRequest, and reports whether the request has failed. If Redis lacks the script of an
+func isTransaction(cmds []redis.Cmder) bool { return cmds[len(cmds)-1].Name() == "exec" }
+
+// holdBack applies a fault that delays, and reports whether the request has failed to arrive. If Redis lacks the script of an
 // EVALSHA, the EVAL after it is late. A transaction is only lost, because its WATCH would end with its connection.
-func (r *run) holdBack(p *process, cmds []redis.Cmder, send clienthook.Send, callers *[32]uintptr) bool {
+func (r *run) holdBack(ctx context.Context, p *process, cmds []redis.Cmder, send clienthook.Send, callers *[32]uintptr) bool {
 	if !slices.ContainsFunc(cmds, writes) || lacksScript(cmds, send) {
 		return false
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	timeout := min(sim.DefaultReadTimeout, r.lease/2)
+	if deadline, limited := ctx.Deadline(); limited && p.fault == resendRequest { // no client resends after the deadline
+		timeout = min(timeout, time.Until(deadline)/2)
+	}
 	p.fault = noFault
-	if cmds[len(cmds)-1].Name() == "exec" {
+	if isTransaction(cmds) {
 		r.recordCommands(p, trace.Lost, cmds, nil, callers)
 		return true
 	}
@@ -44,7 +51,30 @@ func (r *run) holdBack(p *process, cmds []redis.Cmder, send clienthook.Send, cal
 	}
 	r.late = append(r.late, late)
 	r.recordCommands(p, trace.Delayed, cmds, nil, callers)
+	if r.objects[firstObject].inCall { // it is no renewal
+		r.log.entries[len(r.log.entries)-1].timeout = timeout
+	}
 	return true
+}
+
+// insertTimeout moves the events after the first one, which is a delayed release, by the time that its client waits. That
+// time does not pass in the run, where it would change what a saved schedule does. The current lease keeps its end, so
+// the timeout is shortened if the events of that lease would not fit otherwise.
+func insertTimeout(tr trace.Trace, timeout time.Duration) {
+	ends, next := tr[0].Ends, 1
+	for next < len(tr) && ends > 0 && tr[next].Ends == ends {
+		next++
+	}
+	if ends > 0 {
+		timeout = min(timeout, max(0, ends-tr[min(next, len(tr)-1)].At)*2/3)
+	}
+	timeout = timeout.Truncate(100 * time.Millisecond)
+	for i := 1; i < len(tr); i++ {
+		tr[i].At += timeout
+		if i >= next && tr[i].Ends > 0 {
+			tr[i].Ends += timeout
+		}
+	}
 }
 
 func lacksScript(cmds []redis.Cmder, send clienthook.Send) bool {
@@ -76,10 +106,14 @@ func (r *run) deliverLate() {
 	}
 	a := r.objects[firstObject]
 	released := slices.Contains(r.steps, lateRenewal) && a.unpaired == 0 && r.isFree(a.name)
+	owner := a.name.owner
 	for _, late := range r.late {
 		r.executeLate(late)
 	}
 	r.locked(func() { r.late = nil })
+	if owner != nil && a.name.owner == nil && !slices.Contains(r.steps, lateRenewal) {
+		owner.releasedLate = true
+	}
 	if released && !r.isFree(a.name) && !r.over {
 		r.violate(violation{
 			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: a, against: a.entered,

@@ -58,8 +58,9 @@ type lockObject struct {
 	undisturbed bool // its Context has no reason to end: there was no fault, and no call since its only success
 	toldFalsely int  // the event at which it has ended all the same; 0: none
 
-	removedBy *lockObject // whose call has deleted its key; nil: none has
-	removedAt int         // that event
+	removedBy    *lockObject // whose call has deleted its key; nil: none has
+	removedAt    int         // that event
+	releasedLate bool        // a late release has deleted its key
 }
 
 // relies reports whether the caller may assume that it holds the lock.

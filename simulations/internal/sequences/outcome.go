@@ -44,6 +44,7 @@ func (r *run) violate(v violation) {
 	}
 	r.locked(func() {
 		v.event = cmp.Or(v.event, len(r.log.entries))
+		v.text = r.withScriptAdvice(v.text)
 		r.worst = &v
 	})
 	r.over = r.over || v.severity == twoHolders

@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
@@ -25,6 +26,7 @@ type process struct {
 	faultEnds  time.Time // a call that insists must succeed in the end
 	lastSent   time.Time
 	quickSends int // commands in a row that followed each other without a pause
+	script     scriptState
 }
 
 // start does nothing if the process runs already.
@@ -55,6 +57,9 @@ func (r *run) inject(p *process, f fault, d time.Duration) {
 // Redis, the simulation also refuses a script that only reads, and PUBLISH.
 const errReadOnly = errorReply("READONLY You can't write against a read only replica.")
 
+// errOutOfMemory is the reply of a server that has reached maxmemory.
+const errOutOfMemory = errorReply("OOM command not allowed when used memory > 'maxmemory'.")
+
 // errorReply is a redis.Error.
 type errorReply string
 
@@ -75,10 +80,25 @@ func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, sen
 	r.wire.Lock()
 	defer r.wire.Unlock()
 	switch f := r.depart(p, cmds, callers); {
-	case f == loseRequests, f == delayRequest && r.holdBack(p, cmds, send, callers):
+	case f == loseRequests:
 		return clienthook.Fail(cmds, sim.ErrNoReply)
-	case f == refuseWrites && slices.ContainsFunc(cmds, writes):
-		err := clienthook.Fail(cmds, errReadOnly)
+	case f.delays() && r.holdBack(ctx, p, cmds, send, callers):
+		if f == resendRequest && clienthook.ReportsDisconnect(ctx) {
+			return clienthook.Fail(cmds, clienthook.ErrDisconnected)
+		}
+		if f == delayRequest || isTransaction(cmds) || slices.ContainsFunc(cmds, redis.Cmder.NoRetry) {
+			return clienthook.Fail(cmds, sim.ErrNoReply)
+		}
+		r.locked(func() {
+			r.record(nil, trace.Event{Kind: trace.Stepped, Actor: p.name, Call: i18n.Mark("the client resends it")})
+		})
+	case f.refuses() && slices.ContainsFunc(cmds, writes):
+		refusal := errReadOnly
+		if f == refuseOneWrite {
+			refusal = errOutOfMemory
+			r.locked(func() { p.fault = noFault })
+		}
+		err := clienthook.Fail(cmds, refusal)
 		r.arrive(p, cmds, err, callers)
 		return err
 	}
@@ -89,7 +109,7 @@ func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, sen
 		}
 		return send(context.WithoutCancel(ctx), cmds) // a context does not end a command in flight
 	})
-	if redis.HasErrorPrefix(err, "NOSCRIPT") { // the client sends the text of the script next
+	if forgotten := r.noteScripts(p, cmds, err); isNoScript(err) && !forgotten { // the client sends the text of the script next
 		return err
 	}
 	if r.arrive(p, cmds, err, callers) == loseReply {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -29,6 +30,8 @@ type entry struct {
 	trace.Event
 	only   *lockName // the event is in the timeline of this name only; nil: in all
 	states [2]state  // of each name, after the event
+
+	timeout time.Duration // of a delayed release: see insertTimeout
 }
 
 type state struct {
@@ -54,7 +57,8 @@ func (r *run) observeContexts() {
 		}
 		o.until = time.Time{}
 		told := r.record(o.name, trace.Event{Kind: trace.Told, Actor: o.process.name})
-		if o.undisturbed && o.name.owner == o && time.Until(o.name.ends) > o.lease/2 {
+		early := o.name.owner == o && time.Until(o.name.ends) > o.lease/2
+		if o.undisturbed && (early && o.process.script != reloaded || o.renews && o.process.script == missing) {
 			o.toldFalsely = told
 		}
 	}
@@ -192,7 +196,7 @@ func (l *log) label(value string) string {
 
 // timeline returns the trace that shows a violation.
 func (l *log) timeline(v violation) (tr trace.Trace) {
-	n, against := v.object.name, 0
+	n, against, timeouts := v.object.name, 0, map[int]time.Duration{}
 	for i, entry := range l.entries[:max(v.event, v.overlap)] {
 		if entry.only != nil && entry.only != n {
 			continue
@@ -210,7 +214,13 @@ func (l *log) timeline(v violation) (tr trace.Trace) {
 		if i+1 == v.overlap {
 			e.SetConflict(trace.Conflict{Kind: trace.Overlap, Process: v.object.process.name}, against)
 		}
+		if entry.timeout > 0 {
+			timeouts[len(tr)] = entry.timeout
+		}
 		tr = append(tr, e)
+	}
+	for _, i := range slices.Sorted(maps.Keys(timeouts)) {
+		insertTimeout(tr[i:], timeouts[i])
 	}
 	sim.NameScripts(tr)
 	return tr

@@ -90,7 +90,7 @@ func (r *run) enter(o *lockObject, offered terms, got result) {
 		}
 		o.unpaired, o.unreleased, o.depth = o.unpaired+1, o.unreleased+1, o.depth+1
 		o.renews, o.context, o.removedBy = offered.renews && (o.renews || !again), got.context, nil
-		o.lease, o.undisturbed = offered.lease, offered.tells && !again && !o.hadFault
+		o.lease, o.undisturbed, o.releasedLate = offered.lease, offered.tells && !again && !o.hadFault, false
 		if o.name.owner != nil && !o.name.owner.relies() {
 			o.name.owner = o // the key may have been handed over
 		}
@@ -137,7 +137,10 @@ func (o *lockObject) endAfterReentry(success time.Time) time.Time {
 func (r *run) release(o *lockObject, f fault) {
 	last := o.unreleased == 1 && o.unpaired == 1
 	r.leave(o, f)
-	r.callWith(o, unlock, f)
+	before := o.process.script
+	if got := r.callWith(o, unlock, f); got.err != nil && before != reloaded && o.process.script == reloaded {
+		o.hadFault, o.unsure = true, true // it leaves the second attempt to its caller
+	}
 	if last && !o.hadFault {
 		r.checkReleased(o)
 	}
@@ -175,9 +178,12 @@ func (r *run) witnessAcquires(n *lockName) bool {
 func (r *run) checkHolders() {
 	for _, o := range r.all {
 		if o.toldFalsely > 0 {
+			text := i18n.Sprintf("the Context of %s has ended, although more than half of its lease is left", o.label)
+			if o.process.script == missing {
+				text = i18n.Sprintf("%s cannot renew its lease, although it can reach Redis", o.label)
+			}
 			r.violate(violation{
-				severity: delay, promise: judge.Told, conflict: trace.FalseLoss, object: o, event: o.toldFalsely, against: o.entered,
-				text: i18n.Sprintf("the Context of %s has ended, although more than half of its lease is left", o.label),
+				severity: delay, promise: judge.Told, conflict: trace.FalseLoss, object: o, event: o.toldFalsely, against: o.entered, text: text,
 			})
 		}
 		if !r.over && o.relies() && (o.name.owner == nil || !r.conventions.keyShows) {
@@ -208,6 +214,9 @@ func (r *run) checkOverlap(o *lockObject) {
 		}
 		overlap.promise, overlap.conflict = judge.Exclusion, trace.Overlap
 		overlap.text = i18n.Sprintf("%s and %s are in the critical section at the same time", holder.label, o.label)
+		if holder.releasedLate {
+			overlap.text = i18n.Sprintf("an earlier release arrives late and deletes %s's new lock, so %s gets the lock too", holder.label, o.label)
+		}
 		r.violate(overlap)
 		holder.until = time.Time{} // the run continues if none of these promises is checked
 	}

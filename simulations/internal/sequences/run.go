@@ -44,6 +44,7 @@ type run struct {
 	all          []*lockObject          // these and the witnesses
 	longestLease time.Duration          // that an object has asked for
 	late         []lateRequest          // that have not arrived yet
+	scriptsLost  bool                   // Redis has forgotten its scripts
 	commands     int
 	log          log
 	worst        *violation
@@ -64,6 +65,10 @@ func (s *search) newRun(steps sequence) *run {
 func (r *run) beginRound() {
 	r.endObjects()
 	r.round++
+	r.scriptsLost = false
+	for _, p := range r.processes {
+		p.script = cached
+	}
 	r.names, r.objects, r.all, r.longestLease = nil, map[string]*lockObject{}, nil, r.lease
 	for i, text := range []string{"order", "invoice"} {
 		if r.round > 1 {
@@ -157,6 +162,8 @@ func (r *run) take(s *step) {
 			trace.Event{Kind: trace.Stepped, Call: i18n.Mark("Redis accepts its writes")})
 	case s == lateRenewal:
 		r.delayRenewal(r.objects[firstObject])
+	case s == scriptsLost:
+		r.forgetScripts()
 	case s == aYearPasses:
 		r.passYear()
 	case s == newRound:
@@ -168,7 +175,7 @@ func (r *run) take(s *step) {
 		r.acquire(r.objects[s.object], s)
 	}
 	r.checkHolders()
-	if s.fault != delayRequest {
+	if !s.fault.delays() {
 		r.deliverLate()
 	}
 }
@@ -177,7 +184,8 @@ func (r *run) take(s *step) {
 // must become free.
 func (r *run) finish() {
 	r.deliverLate()
-	if slices.ContainsFunc(r.all, (*lockObject).relies) {
+	works := func(o *lockObject) bool { return o.relies() && (o.renews || !r.scriptsLost) } // an expired key would hide a failed release
+	if slices.ContainsFunc(r.all, works) {
 		r.pass(2 * r.currentLease())
 	}
 	for _, o := range r.all {

@@ -1,10 +1,11 @@
 // Package sequences tries short sequences of calls on a lock, the shortest first. The calls do not overlap; package
 // explorer tries the interleavings.
 //
-// Start with Explore in this file. steps.go has the steps, and says which of them can follow a sequence.
+// Start with Explore in this file. steps.go has the steps, and next_steps.go says which can follow a sequence.
 // conventions.go learns what the lock offers in its plainest use, and rules.go demands the same in every other use.
 // run.go executes one sequence, with the calls of object.go and the connections of process.go; late.go holds
-// requests back, and idle.go lets a year pass. record.go makes the trace of a run, and outcome.go its result.
+// requests back, scripts.go empties the script cache, and idle.go lets a year pass. record.go makes the trace of a run,
+// and outcome.go its result.
 //
 // # Steps
 //
@@ -17,11 +18,15 @@
 //	lock-late     It waits in Lock until b1 releases the lock, after almost a lease.
 //	-lost         All requests of the call are lost, as in a1.try-lost.
 //	-noreply      The first reply of the call is lost, as in a1.unlock-noreply.
-//	unlock-late   The first write of Unlock times out, and arrives after the next step.
+//	-readonly     Redis answers the writes and scripts of TryLock or Lock with READONLY.
+//	-oom          It answers the first of them with OOM.
+//	unlock-resent The client resends the first write of Unlock, and the first copy arrives after the next step.
+//	unlock-late   That write times out instead, and arrives after the next step.
 //	renewal-late  The same happens to the next renewal of process A.
 //	almost, wait  Almost a lease passes, or two leases pass.
 //	cut           Process A cannot reach Redis for more than a lease.
 //	errors        Redis answers the writes and scripts of A with READONLY for more than a lease.
+//	noscript      Redis forgets its scripts and keeps its keys, as after a failover.
 //	year          A year passes while no object holds the lock.
 //	new           The same processes continue with new objects and names.
 //
@@ -30,7 +35,8 @@
 // Two callers never rely on the lock at once, a free lock is granted, and Unlock frees it. A success promises a whole
 // lease, so a retry that finds its own token after a lost reply must extend the key. A caller may repeat a failed Unlock,
 // but need not, so a watchdog must not keep the lock after one. A late release must not delete a later
-// acquisition, so each one needs its own owner token. A late renewal must not bring a released lock back. A lock may be
+// acquisition, so each one needs its own owner token. A late renewal must not bring a released lock back. An error
+// reply is not a success. After NOSCRIPT, a lock must load its script again or send the text. A lock may be
 // reentrant without extending its lease, allow only one use of an object, or end its watchdog with the context.
 //
 // # Limits
@@ -39,12 +45,16 @@
 // four steps, only some are tried, with at most two unusual things, such as a fault and a second object. The judge stops
 // after 80,000 commands, and names the length that it has reached. A lock that polls is slowed to 20 commands per lease.
 //
+// The steps unlock-resent, -readonly, -oom and noscript only follow ordinary calls of a1 and b1. The first is only tried
+// with a client that resends, and the last with a lock that sends EVALSHA.
+//
 // A holder never asks again with another TTL. So a reentrant lock passes even if an inner call with a shorter TTL cuts
 // the outer lease short.
 //
 // Only one call overtakes a late request. So a lock that uses its owner token again can pass if that call cannot acquire
 // it: because a watchdog has kept the old key, or because the lock demands another Unlock first. A transaction is never
-// late, only lost.
+// late, only lost. The timeline shows a late release with the client's read timeout, but the lock does not see that
+// time pass.
 //
 // The year does not move the clock of a program, whose fencing token may therefore repeat if it looks like a timestamp. If
 // a lock keeps a goroutine or a subscription while it is idle, no clock moves either, and only the keys expire.
@@ -90,7 +100,11 @@ func Explore(t *testing.T, subject locks.Subject, bounds Bounds, progress func(s
 	}
 	s := &search{t: t, subject: subject, bounds: bounds, progress: progress, worst: outcome{severity: harmless}}
 	s.result.Verdict = verdict.Holds
-	if failed := s.learn(); failed != nil {
+	var aboutFaults []func(*run)
+	if bounds.Faults > 0 {
+		aboutFaults = append(aboutFaults, (*run).learnHashes, (*run).learnResending)
+	}
+	if failed := s.learn(aboutFaults...); failed != nil {
 		return Result{Report: *failed}
 	}
 	s.tryAll()

@@ -23,7 +23,7 @@ var whole = flag.Bool("whole", false, "try the correct locks within the default 
 
 func upTo(length int) sequences.Bounds { return sequences.Bounds{Length: length, Faults: 1} }
 
-const faultySteps = `cut|lost|noreply|unlock-late|renewal-late|errors`
+const faultySteps = `cut|lost|noreply|unlock-resent|unlock-late|renewal-late|errors|readonly|oom|noscript`
 
 // smallestFor returns the cheapest bounds that include these steps.
 func smallestFor(steps string) sequences.Bounds {
@@ -62,8 +62,8 @@ func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
 		"old lease":            {[]trait{tells, keepsOldLease}, "a1.try-noreply,a1.try-long", judge.Told, trace.LossNotReported},
 		"token of process":     {[]trait{tokenOfProcess}, "a1.try,wait,a2.try,a1.unlock", judge.OwnerOnly, trace.KeyDeleted},
 		"cached fence":         {[]trait{fences, cachesFence}, "a1.try,a1.unlock,b1.try,a1.lock-late", judge.Fenced, trace.StaleWrite},
-		"late release":         {[]trait{tokenOfObject}, "a1.try,wait,a1.unlock-late,a1.try", judge.Exclusion, trace.Overlap},
-		"the same, repeated":   {[]trait{insists, tokenOfObject}, "a1.try,a1.unlock-late,a1.try", judge.Exclusion, trace.Overlap},
+		"late release":         {[]trait{tokenOfObject}, "a1.try,a1.unlock-resent,a1.try", judge.Exclusion, trace.Overlap},
+		"the same, repeated":   {[]trait{insists, tokenOfObject}, "a1.try,a1.unlock-resent,a1.try", judge.Exclusion, trace.Overlap},
 		"late renewal":         {[]trait{watchdog, renewalCreatesKey}, "a1.try,renewal-late,a1.unlock", judge.NoOrphan, trace.NotReleased},
 		"late renewal, hidden": {[]trait{watchdog, renewalCreatesKey, hiddenKey}, "a1.try,renewal-late,a1.unlock", judge.NoOrphan, trace.NotReleased},
 		"error reply":          {[]trait{watchdog, tells, errorCountsAsRenewal}, "a1.try,errors", judge.Told, trace.LossNotReported},

@@ -1,7 +1,6 @@
 package sequences
 
 import (
-	"math/bits"
 	"slices"
 	"strings"
 
@@ -44,12 +43,18 @@ func (m method) String() string { return [...]string{"", "TryLock", "TryLock", "
 type fault int
 
 const (
-	noFault      fault = iota
-	loseRequests       // all of them
-	loseReply          // the first
-	delayRequest       // the first that writes: see lateRequest
-	refuseWrites       // with an error reply
+	noFault        fault = iota
+	loseRequests         // all of them
+	loseReply            // the first
+	delayRequest         // the first that writes: see lateRequest
+	resendRequest        // the same, but the client sends it again on a new connection
+	refuseWrites         // all of them, with READONLY
+	refuseOneWrite       // the first, with OOM
+	loseScripts          // Redis empties its script cache
 )
+
+func (f fault) delays() bool  { return f == delayRequest || f == resendRequest }
+func (f fault) refuses() bool { return f == refuseWrites || f == refuseOneWrite }
 
 // topics is the set of what a step adds to the plain use of one object. See maxUnusual.
 type topics uint
@@ -77,6 +82,7 @@ var (
 	cut                = &step{"cut", "", noCall, loseRequests, faulty} // A cannot reach Redis for more than a lease
 	errorReplies       = &step{"errors", "", noCall, refuseWrites, faulty}
 	lateRenewal        = &step{"renewal-late", "", noCall, delayRequest, faulty}
+	scriptsLost        = &step{"noscript", "", noCall, loseScripts, faulty}
 	aYearPasses        = &step{"year", "", noCall, noFault, idle}
 
 	// newRound ends a sequence, and begins another one in the same processes, with new objects and names.
@@ -105,9 +111,15 @@ var alphabet = []*step{
 	{"a1.lock-lost", firstObject, waitingLock, loseRequests, faulty | waiting},
 	{"a1.unlock-lost", firstObject, unlock, loseRequests, faulty},
 	{"a1.unlock-noreply", firstObject, unlock, loseReply, faulty},
+	{"a1.unlock-resent", firstObject, unlock, resendRequest, faulty}, // before unlock-late, as the more common failure
 	{"a1.unlock-late", firstObject, unlock, delayRequest, faulty},
 	lateRenewal,
 	errorReplies,
+	{"a1.try-readonly", firstObject, tryLock, refuseWrites, faulty},
+	{"a1.try-oom", firstObject, tryLock, refuseOneWrite, faulty},
+	{"a1.lock-readonly", firstObject, waitingLock, refuseWrites, faulty | waiting},
+	{"a1.lock-oom", firstObject, waitingLock, refuseOneWrite, faulty | waiting},
+	scriptsLost,
 	aYearPasses,
 }
 
@@ -175,6 +187,8 @@ func (s *step) describe() string {
 		return i18n.Text("A gets error replies for more than a lease")
 	case s == lateRenewal:
 		return i18n.Text("a renewal of A is delayed")
+	case s == scriptsLost:
+		return i18n.Text("Redis forgets its scripts")
 	case s == aYearPasses:
 		return i18n.Text("a year passes")
 	case s == newRound:
@@ -189,121 +203,10 @@ func (s *step) describe() string {
 		return i18n.Sprintf("%s (reply lost)", call)
 	case s.fault == delayRequest:
 		return i18n.Sprintf("%s (request delayed)", call)
+	case s.fault == resendRequest:
+		return i18n.Sprintf("%s (request delayed and resent)", call)
+	case s.fault.refuses():
+		return i18n.Sprintf("%s (error reply)", call)
 	}
 	return call
-}
-
-// A sequence of more than shortLength steps has maxUnusual topics and odd calls at most. Few bugs need three unusual
-// things at once, but most sequences would have them.
-const (
-	shortLength = 3
-	maxUnusual  = 2
-)
-
-// nextSteps returns the steps that are worth trying after those of the run.
-func (r *run) nextSteps() []*step {
-	return slices.DeleteFunc(slices.Clone(alphabet), func(s *step) bool {
-		return !r.offers(s) || !r.withinBounds(s) || !r.addsSomething(s)
-	})
-}
-
-// offers reports whether the lock can take the step. A holder does not change its TTL: an adapter often needs a new
-// object of its library for that.
-func (r *run) offers(s *step) bool {
-	o, offered := r.objects[s.object], r.conventions.terms[s.method]
-	if offered.lease > 0 && o.unpaired > 0 && o.name.owner == o && offered.lease != o.lease {
-		return false
-	}
-	lacksObject := r.bounds.OneObject && (s.object == secondObject || s.object == otherNameObject)
-	lacksName := s.object == otherNameObject && !r.conventions.names
-	if lacksObject || lacksName {
-		return false
-	}
-	_, works := r.conventions.terms[s.method]
-	return works || s.method == noCall || s.method == unlock
-}
-
-func (r *run) withinBounds(next *step) bool {
-	steps := append(slices.Clip(r.steps), next)
-	faults, all := 0, plain
-	for _, s := range steps {
-		if s.fault != noFault {
-			faults++
-		}
-		all |= s.topics
-	}
-	faultInAcquisition := next.fault != noFault && next.method != unlock && next.method != noCall
-	switch {
-	case len(steps) > r.bounds.Length || faults > r.bounds.Faults:
-		return false
-	case len(steps) <= shortLength:
-		return true
-	case r.subject.As == nil && all&(twoObjects|twoNames) != 0: // its objects share no more with each other than with the rival
-		return false
-	case next.fault == loseReply || faultInAcquisition:
-		return false // these faults matter to the calls after them
-	}
-	unusual := bits.OnesCount(uint(all)) + r.oddCalls
-	if r.isOdd(next) {
-		unusual++
-	}
-	return unusual <= maxUnusual
-}
-
-// isOdd reports whether a step acquires what its caller holds, or releases what it has not acquired.
-func (r *run) isOdd(s *step) bool {
-	switch o := r.objects[s.object]; s.method {
-	case noCall:
-		return false
-	case unlock:
-		return o.unpaired == 0
-	default:
-		return o.relies()
-	}
-}
-
-// addsSomething is false if a sequence that is no longer does the same, apart from the names of the objects.
-func (r *run) addsSomething(s *step) bool {
-	a, b, o := r.objects[firstObject], r.objects[rivalObject], r.objects[s.object]
-	last := len(r.steps)+1 == r.bounds.Length
-	afterPause := len(r.steps) > 0 && r.steps[len(r.steps)-1].method == noCall
-	afterYear := afterPause && r.steps[len(r.steps)-1] == aYearPasses
-	afterDelay := len(r.steps) > 0 && r.steps[len(r.steps)-1].fault == delayRequest
-	switch {
-	case afterDelay && s.method == noCall: // a late request matters to the call that overtakes it
-		return false
-	case s == twoLeasesPass: // every run ends with that
-		return len(r.steps) > 0 && !afterPause && !last
-	case s == almostALeasePasses:
-		return a.name.owner != nil && !afterPause && !last
-	case s == cut:
-		return a.used && !afterPause && r.conventions.watches()
-	case s == errorReplies:
-		return a.relies() && a.renews && !afterPause
-	case s == lateRenewal:
-		return a.relies() && a.renews && !afterPause && !last
-	case s == aYearPasses:
-		return a.entered+b.entered > 0 && !slices.ContainsFunc(r.all, (*lockObject).relies) && !last
-	case s == lockLate:
-		return b.relies()
-	case s.object == rivalObject && s.method == tryLock && afterYear: // no witness has asked for a fencing token
-		return true
-	case s.object == rivalObject && s.method == unlock: // A does not notice that, unless it calls again
-		return b.unpaired > 0 && !last
-	case s.object == rivalObject: // the rules ask a witness if the lock may be free
-		return b.unpaired == 0 && a.name.owner == nil && !last
-	case s.object == secondObject && s.method == waitingLock:
-		return a.relies()
-	case s.object == otherNameObject && s.method == unlock:
-		return o.unpaired > 0
-	case s.object == otherNameObject:
-		return a.used && o.unpaired == 0
-	case s.object == secondObject:
-		return a.used
-	case s.fault == delayRequest:
-		return a.unpaired > 0 && !last
-	case s.method == unlock && s.fault != noFault:
-		return a.unpaired > 0
-	}
-	return true
 }
