@@ -162,6 +162,17 @@ func TestLateReleaseHasItsOwnGuidance(t *testing.T) {
 	require.Contains(t, strings.Join(c.GuidanceInMarkdown(), " "), "other violations")
 }
 
+func TestLockThatNeverReloadsItsScriptFails(t *testing.T) {
+	found := resultOf(t, "loads its script once", "", "Seq:a1.try,a1.unlock,noscript,a1.try")
+	require.Equal(t, verdict.Broken, found.Verdict, found.Run)
+	require.Equal(t, Failure, found.Consequence())
+	require.Empty(t, Conclusion{}.Solution(found))
+
+	reloads := resultOf(t, "loads its script", "", "Seq:a1.try,a1.unlock,noscript,a1.try")
+	require.Equal(t, verdict.Holds, reloads.Verdict, reloads.Run)
+	require.False(t, reloads.lacksScript(), reloads.Run)
+}
+
 func TestFalseLossIsADelayOnlyIfSomethingWentWrong(t *testing.T) {
 	found := resultOf(t, "tells; ends at once", "", "A", judge.Told)
 	require.Equal(t, trace.FalseLoss, found.conflict().Conflict.Kind, found.Run)

@@ -23,6 +23,7 @@ type flawedLock struct {
 	*flawedProcess
 	client redis.UniversalClient
 	key    string
+	hash   string // of the release script
 
 	mu    sync.Mutex
 	token string
@@ -233,6 +234,12 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 	}
 	if !l.has("releases with the context") {
 		ctx = context.WithoutCancel(ctx)
+	}
+	if l.has("loads its script once") {
+		if l.hash == "" {
+			l.hash = l.client.ScriptLoad(ctx, releaseScript).Val()
+		}
+		return l.client.EvalSha(ctx, l.hash, []string{l.key}, token).Err()
 	}
 	return l.client.Eval(ctx, releaseScript, []string{l.key}, token).Err()
 }

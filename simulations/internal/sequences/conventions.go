@@ -50,7 +50,8 @@ func (m method) ttl() time.Duration {
 	return world.TTL
 }
 
-// learn finds the conventions, with more lessons for those that only select steps. If that is impossible, it returns the report for the whole search.
+// learn finds the conventions. The lessons in more find those that only select steps, which a replay does not need.
+// If learning is impossible, it returns the report for the whole search.
 func (s *search) learn(more ...func(*run)) *verdict.Report {
 	c := &s.conventions
 	c.terms = map[method]terms{}
