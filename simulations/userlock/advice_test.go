@@ -167,16 +167,25 @@ func TestLockThatNeverReloadsItsScriptFails(t *testing.T) {
 	require.Equal(t, verdict.Broken, found.Verdict, found.Run)
 	require.Equal(t, Failure, found.Consequence())
 	require.Empty(t, Conclusion{}.Solution(found))
+	require.Contains(t, Conclusion{Verdict: verdict.Broken, Violations: []Finding{found}}.GuidanceInMarkdown()[0], "restarts")
 
 	reloads := resultOf(t, "loads its script", "", "Seq:a1.try,a1.unlock,noscript,a1.try")
 	require.Equal(t, verdict.Holds, reloads.Verdict, reloads.Run)
 	require.False(t, reloads.lacksScript(), reloads.Run)
 }
 
+func TestAdviceAboutAnErrorReply(t *testing.T) {
+	for _, sequence := range []string{"Seq:a1.try-readonly", "Seq:a1.try-oom"} {
+		require.Contains(t, resultOf(t, "accepts errors", "", sequence).Remark(), "replied with an error")
+		require.Empty(t, resultOf(t, "", "", sequence).Remark())
+	}
+}
+
 func TestFalseLossIsADelayOnlyIfSomethingWentWrong(t *testing.T) {
 	found := resultOf(t, "tells; ends at once", "", "A", judge.Told)
 	require.Equal(t, trace.FalseLoss, found.conflict().Conflict.Kind, found.Run)
 	require.Equal(t, Failure, found.Consequence())
+	require.Contains(t, found.Remark(), "Context")
 
 	plain := found.Run.Trace
 	for _, kind := range []trace.Kind{trace.Stopped, trace.Lost, trace.ReplyLost, trace.CutOff} {

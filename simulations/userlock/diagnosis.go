@@ -120,6 +120,23 @@ func (f Finding) renewalCreatesKey() bool {
 	return f.Sequences && arrival.Owner == "" && renewal.Owner != ""
 }
 
+// acceptsErrorReply reports whether a process has entered the critical section without the key, after Redis refused its write.
+func (f Finding) acceptsErrorReply() bool {
+	if !f.Sequences || f.Run == nil || f.Invariant != judge.Exclusion {
+		return false
+	}
+	refused := map[string]bool{}
+	for _, e := range f.Run.Trace {
+		switch reply := e.Command.Reply; {
+		case e.Kind == trace.Entered && refused[e.Actor] && e.Owner != e.Actor:
+			return true
+		case reply.Error && (reply.Text == "READONLY" || reply.Text == "OOM"):
+			refused[e.Actor] = true
+		}
+	}
+	return false
+}
+
 // lacksScript reports whether a sequence has emptied the script cache, and the lock has sent no script since it got NOSCRIPT.
 func (f Finding) lacksScript() bool {
 	if !f.Sequences || f.Run == nil {

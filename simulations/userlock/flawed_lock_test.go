@@ -144,6 +144,9 @@ func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (
 		return err == nil, err
 	case l.has("always sets the TTL"):
 		defer l.client.PExpire(ctx, l.key, ttl)
+	case l.has("accepts errors"):
+		acquired, err := l.client.SetNX(ctx, l.key, token, ttl).Result()
+		return acquired || err != nil, nil
 	case l.has("truncates"):
 		ttl = ttl.Truncate(time.Second)
 	case l.has("loads its script"):
@@ -260,46 +263,3 @@ func (l *flawedLock) releaseThenStop(ctx context.Context, token string, stop fun
 	l.stop = stop // for a caller who tries again
 	return err
 }
-
-type flawedWaiter struct{ *flawedLock }
-
-func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
-	keepsWatchdog := l.has("watchdog") && !l.has("no watchdog after a wait")
-	renews := keepsWatchdog || l.has("watchdog after a wait")
-	pause := 450 * time.Millisecond
-	if l.has("never tries again") {
-		pause = time.Hour
-	} else if l.has("polls fast") {
-		pause = 10 * time.Millisecond
-	}
-	for tries := 1; ; tries++ {
-		if l.has("ten tries") && tries > 10 {
-			return errors.New("busy")
-		}
-		if acquired, err := l.acquire(ctx, ttl, renews); acquired || err != nil {
-			return err
-		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-			if l.has("succeeds at the limit") {
-				return nil
-			}
-			return ctx.Err()
-		}
-	}
-}
-
-// flawedNotifier gives up its lock after three leases, and says so. It reports no other loss.
-type flawedNotifier struct{ *flawedLock }
-
-func (l flawedNotifier) Context() context.Context {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.held
-}
-
-type withOtherMethods struct{ *flawedLock }
-
-func (withOtherMethods) Lock(context.Context) error { return nil }
-func (withOtherMethods) Extend() error              { return nil }

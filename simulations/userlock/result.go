@@ -10,7 +10,6 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/printable"
-	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -245,42 +244,6 @@ func (f Finding) Failure() string {
 		return f.Run.Violation.Text
 	}
 	return strings.TrimSpace(f.Message)
-}
-
-// Remark explains what may surprise in a run: a late request, a counter that has expired, a Lock that gives up, or an Unlock that fails and is not
-// repeated, that has no acquisition, or that has the context of the wait, which looks as if the simulator had ended it.
-// It is "" for other runs.
-func (f Finding) Remark() string {
-	if f.releasesLaterAcquisition() {
-		return i18n.Text("A release arrived late and deleted the key of a later acquisition. " +
-			"It can tell the two apart only if each acquisition has a new owner token.")
-	}
-	if f.renewalCreatesKey() {
-		return i18n.Text("A renewal has arrived late, and has created the key again. " +
-			"It must extend the lease only if the key exists and still has its owner token.")
-	}
-	if f.Invariant == judge.Fenced && f.Run != nil && sequences.HasYear(f.Run.Schedule) {
-		return i18n.Text("The fencing token has begun again while the lock was idle. Its counter must stay for ever, without a TTL.")
-	}
-	if f.renewsAfterFailedUnlock() {
-		return i18n.Text("Unlock has failed, and the watchdog goes on renewing the lock. " +
-			"Callers do not repeat Unlock, so it must stop the watchdog even if the release fails.")
-	}
-	if f.Cause == cause.PanicUnacquired && f.Rule == "" {
-		return i18n.Text("The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there.")
-	}
-	switch unlock, found := f.unlockWithEndedContext(); {
-	case f.conflict().Conflict.Kind == trace.GaveUpEarly:
-		return i18n.Text("Lock gives up by itself, for example after a fixed number of tries. " +
-			"Let it try until its context ends. If the limit is intended, callers must expect that error, and the verdict stays BROKEN.")
-	case !found:
-		return ""
-	case unlock.Error != cause.ReturnedEarly:
-		return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
-			"It must release the lock all the same: context.WithoutCancel")
-	}
-	return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
-		"It must release the lock all the same, and not return early with the error of that context.")
 }
 
 // render fills the fields that are not in JSON. Only the parent process calls it.

@@ -119,7 +119,7 @@ func (c Conclusion) notTested() (sentences []string) {
 	case c.Verdict == verdict.Holds:
 		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and other sequences of calls."))
 	}
-	if c.Verdict == verdict.Holds {
+	if c.Verdict == verdict.Holds { // only a pass can be mistaken for a promise
 		sentences = append(sentences, i18n.Text("Goroutines or threads that share one lock object."))
 	}
 	if _, untried := c.sequenceScope(); untried != "" {
