@@ -169,6 +169,11 @@ func TestLockThatNeverReloadsItsScriptFails(t *testing.T) {
 	require.Empty(t, Conclusion{}.Solution(found))
 	require.Contains(t, Conclusion{Verdict: verdict.Broken, Violations: []Finding{found}}.GuidanceInMarkdown()[0], "restarts")
 
+	for i, e := range found.Run.Trace {
+		found.Run.Trace[i].Command = trace.Command{Name: "exec", Transaction: []trace.Command{e.Command}}
+	}
+	require.Equal(t, Failure, found.Consequence(), "the same commands in transactions")
+
 	reloads := resultOf(t, "loads its script", "", "Seq:a1.try,a1.unlock,noscript,a1.try")
 	require.Equal(t, verdict.Holds, reloads.Verdict, reloads.Run)
 	require.False(t, reloads.lacksScript(), reloads.Run)

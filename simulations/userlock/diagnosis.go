@@ -144,10 +144,12 @@ func (f Finding) lacksScript() bool {
 	}
 	missing := map[string]bool{}
 	for _, e := range f.Run.Trace {
-		if e.Command.Reply.Error && e.Command.Reply.Text == "NOSCRIPT" {
-			missing[e.Actor] = true
-		} else if e.Command.Name == "eval" || e.Command.Name == "script" {
-			delete(missing, e.Actor)
+		for _, c := range append([]trace.Command{e.Command}, e.Command.Transaction...) {
+			if c.Reply.Error && c.Reply.Text == "NOSCRIPT" {
+				missing[e.Actor] = true
+			} else if c.Name == "eval" || c.Name == "script" {
+				delete(missing, e.Actor)
+			}
 		}
 	}
 	return len(missing) > 0
