@@ -33,7 +33,7 @@ type origin struct {
 type reply struct {
 	values     []any
 	err        string // the reply to everything
-	first      error  // of the commands, as the server has replied
+	first      error  // the first error among the replies
 	disconnect bool   // the connection breaks instead
 }
 

@@ -51,7 +51,7 @@ func (r *run) holdBack(ctx context.Context, p *process, cmds []redis.Cmder, send
 	}
 	r.late = append(r.late, late)
 	r.recordCommands(p, trace.Delayed, cmds, nil, callers)
-	if r.objects[firstObject].inCall { // it is no renewal
+	if r.objects[firstObject].inCall { // a release; nobody waits for a renewal
 		r.log.entries[len(r.log.entries)-1].timeout = timeout
 	}
 	return true

@@ -18,6 +18,7 @@ const (
 	unprotected
 	blocked
 	fails
+	cannotWork // a false loss or a missing script, which a mere delay must not hide
 	delay
 	unjudged
 	harmless
@@ -37,6 +38,9 @@ type violation struct {
 
 // violate keeps a violation if its promise is checked, and if it is the worst of the run.
 func (r *run) violate(v violation) {
+	if slices.ContainsFunc(r.processes, func(p *process) bool { return p.script == missing }) {
+		v.severity, v.text = min(v.severity, cannotWork), withScriptAdvice(v.text)
+	}
 	checked := r.bounds.Check == nil || v.promise == judge.Sound || slices.Contains(r.bounds.Check, v.promise)
 	worstSoFar := r.worst == nil || v.severity < r.worst.severity
 	if r.learning || !checked || !worstSoFar {
@@ -44,7 +48,6 @@ func (r *run) violate(v violation) {
 	}
 	r.locked(func() {
 		v.event = cmp.Or(v.event, len(r.log.entries))
-		v.text = r.withScriptAdvice(v.text)
 		r.worst = &v
 	})
 	r.over = r.over || v.severity == twoHolders

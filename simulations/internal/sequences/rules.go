@@ -183,7 +183,7 @@ func (r *run) checkHolders() {
 				text = i18n.Sprintf("%s cannot renew its lease, although it can reach Redis", o.label)
 			}
 			r.violate(violation{
-				severity: delay, promise: judge.Told, conflict: trace.FalseLoss, object: o, event: o.toldFalsely, against: o.entered, text: text,
+				severity: cannotWork, promise: judge.Told, conflict: trace.FalseLoss, object: o, event: o.toldFalsely, against: o.entered, text: text,
 			})
 		}
 		if !r.over && o.relies() && (o.name.owner == nil || !r.conventions.keyShows) {

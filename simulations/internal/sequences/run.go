@@ -109,7 +109,7 @@ func (s *search) execute(steps sequence) outcome {
 		}
 		r.finish()
 	})
-	if found.severity >= delay { // a longer sequence may show something worse
+	if found.severity > fails { // a longer sequence may show something worse
 		found.next = next
 	}
 	return found

@@ -2,7 +2,6 @@ package sequences
 
 import (
 	"context"
-	"slices"
 
 	"github.com/redis/go-redis/v9"
 
@@ -59,11 +58,8 @@ func (r *run) noteScripts(p *process, cmds []redis.Cmder, err error) bool {
 	return r.scriptsLost
 }
 
-// withScriptAdvice adds the cause and the fix to the text of a violation, if a script is missing. It needs the mutex.
-func (r *run) withScriptAdvice(text string) string {
-	if !slices.ContainsFunc(r.processes, func(p *process) bool { return p.script == missing }) {
-		return text
-	}
+// withScriptAdvice adds the cause and the fix to the text of a violation that follows NOSCRIPT.
+func withScriptAdvice(text string) string {
 	return i18n.Sprintf("%s. Redis replies NOSCRIPT because it has forgotten its scripts, as it does after a restart or a failover. "+
 		"Load the script again or send its text after that reply; in go-redis, redis.NewScript(...).Run falls back to EVAL", text)
 }

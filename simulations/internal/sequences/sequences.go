@@ -46,7 +46,8 @@
 // after 80,000 commands, and names the length that it has reached. A lock that polls is slowed to 20 commands per lease.
 //
 // The steps unlock-resent, -readonly, -oom and noscript only follow ordinary calls of a1 and b1. The first is only tried
-// with a client that resends, and the last with a lock that sends EVALSHA.
+// with a client that resends, and the last with a lock that sends EVALSHA. An Unlock that gets NOSCRIPT must reload the
+// script before it returns. A lock that leaves this to a later call is reported like one that never reloads it.
 //
 // A holder never asks again with another TTL. So a reentrant lock passes even if an inner call with a shorter TTL cuts
 // the outer lease short.

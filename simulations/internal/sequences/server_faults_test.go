@@ -40,6 +40,9 @@ type scriptedLock struct {
 	acceptsInLock           string // the same for Lock
 	retries                 bool   // after an error reply
 	keepsToken              bool   // until Unlock fails
+	lockDropsToken          bool   // so that Unlock leaves the key behind
+	endsWhenReused          bool   // the Context of a second acquisition
+	endsAtError             bool   // of a renewal
 
 	client     redis.UniversalClient
 	key, token string
@@ -109,6 +112,9 @@ func (l *scriptedLock) TryLock(ctx context.Context, ttl time.Duration) (bool, er
 func (l *scriptedLock) Lock(ctx context.Context, ttl time.Duration) error {
 	for ; ctx.Err() == nil; time.Sleep(ttl / 8) {
 		if ok, err := l.attempt(ctx, ttl, l.acceptsInLock); ok || err != nil {
+			if l.lockDropsToken {
+				l.token = ""
+			}
 			return err
 		}
 	}
@@ -132,8 +138,11 @@ func (l *scriptedLock) attempt(ctx context.Context, ttl time.Duration, accepted 
 		return false, err
 	}
 	l.stop()
-	l.token = token
 	l.alive, l.stop = context.WithCancel(context.Background())
+	if l.endsWhenReused && l.token != "" {
+		l.stop()
+	}
+	l.token = token
 	if l.renews {
 		go l.keep(l.alive, l.stop, token, ttl)
 	}
@@ -148,8 +157,10 @@ func (l *scriptedLock) keep(alive context.Context, stop context.CancelFunc, toke
 		case <-alive.Done():
 			return
 		case <-time.After(ttl / 3):
-			if renewed, _ := l.run(alive, renewing, token, ttl.Milliseconds()); renewed {
+			if renewed, err := l.run(alive, renewing, token, ttl.Milliseconds()); renewed {
 				expiry.Reset(ttl - ttl/10)
+			} else if err != nil && l.endsAtError {
+				stop()
 			}
 		}
 	}
@@ -201,6 +212,18 @@ func TestBugsThatAResendOrAnErrorReplyShows(t *testing.T) {
 	}
 }
 
+func TestADelayDoesNotHideThatALockCannotWork(t *testing.T) {
+	for steps, lock := range map[string]scriptedLock{
+		"a1.lock":                 {renews: true},
+		"a1.try,noscript":         {renews: true, release: loadsInNew},
+		"a1.try,a1.unlock,a1.try": {renews: true, tells: true, endsWhenReused: true},
+	} {
+		lock.lockDropsToken = true
+		found := sequences.Explore(t, lock.subject(), smallestFor(steps), nil)
+		require.Equal(t, "Seq:"+steps, found.Schedule, found.Report)
+	}
+}
+
 func TestLocksThatRecoverAreNotAccused(t *testing.T) {
 	testlevel.Normal(t)
 	for name, lock := range map[string]scriptedLock{
@@ -219,6 +242,17 @@ func TestLocksThatRecoverAreNotAccused(t *testing.T) {
 	}
 }
 
+func TestOneCallMayFailIfItReloadsTheScript(t *testing.T) {
+	for steps, lock := range map[string]scriptedLock{
+		"a1.try,a1.unlock,a1.try,noscript": {release: reloadsOnly},
+		"a1.try,wait,noscript":             {renew: reloadsOnly, renews: true, tells: true, endsAtError: true},
+	} {
+		found, err := sequences.Replay(t, lock.subject(), upTo(4), "Seq:"+steps)
+		require.NoError(t, err)
+		require.Equal(t, verdict.Holds, found.Verdict, found)
+	}
+}
+
 func TestALateReleaseIsShownWithARealisticDelay(t *testing.T) {
 	for steps, atLeast := range map[string]time.Duration{
 		"a1.try,a1.unlock-resent,a1.try":        5 * time.Second,
@@ -228,6 +262,7 @@ func TestALateReleaseIsShownWithARealisticDelay(t *testing.T) {
 		found, err := sequences.Replay(t, subjectWith(tokenOfObject), upTo(4), "Seq:"+steps)
 		require.NoError(t, err)
 		found.Require(t, verdict.Broken, judge.Exclusion)
+		require.Contains(t, found.Violation.Text, "arrives late")
 		at := map[trace.Kind]time.Duration{}
 		for i, e := range found.Trace {
 			at[e.Kind] = e.At
