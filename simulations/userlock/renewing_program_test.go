@@ -64,7 +64,7 @@ func TestSequencesInRealTime(t *testing.T) {
 		{"trusts its flag", "try-after-loss", Unprotected},
 		{"keeps the stop signal", "use-after-loss", TwoHolders},
 		{"keeps the first period", "two-ttls", TwoHolders},
-		{"counts from the start of the wait", "work-after-wait", Delay},
+		{"counts from the start of the wait", "work-after-wait", Failure},
 		{"takes by force", "work-after-wait", Unprotected},
 	} {
 		all.Go(func() {
