@@ -137,7 +137,7 @@ check-docs: lab
 # packages in which goroutines meet, and three slower ones in which processes share a client or race in a select.
 has-compiler = $(filter 1,$(shell go env CGO_ENABLED))
 concurrent-packages = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/simulations/bubble% \
-	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/races %/shop %/standin %/world
+	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/races %/sequences %/shop %/standin %/world
 check-race:
 	@echo '$(if $(has-compiler),go test -race -short,Without a C compiler no test runs with the race detector.)'
 	@$(if $(has-compiler),go test -race -short -vet=off $(filter $(concurrent-packages),$(PACKAGES)))

@@ -191,8 +191,7 @@ func (r *run) await(o *lockObject, m method, done <-chan result) (got result) {
 		o.inCall = false
 		r.recordResult(o, m, got)
 	})
-	time.Sleep(gap)
-	r.settle()
+	r.sleep(gap)
 	return got
 }
 

@@ -238,9 +238,14 @@ func (r *run) pass(d time.Duration) {
 }
 
 func (r *run) sleep(d time.Duration) {
+	r.yield()
 	time.Sleep(d)
 	r.settle()
 }
+
+// yield must be called before time passes. It orders what the run has read without the mutex before the next write
+// of a watchdog, which the simulated clock alone does not do in Go's memory model.
+func (r *run) yield() { r.locked(func() {}) }
 
 // settle waits until the goroutines of the lock are blocked, and looks at the keys.
 func (r *run) settle() {
