@@ -18,6 +18,7 @@ import (
 )
 
 // lateUnlockDeletes lets A unlock after its lease has ended, and reports whether that deletes B's lock.
+// It needs no pause: work that takes longer than the lease is enough, as in article 1.
 func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	server := miniredis.RunT(t) // its clock moves only with FastForward
 	clientA := redis.NewClient(&redis.Options{Addr: server.Addr()})
@@ -32,7 +33,7 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	t.Log("A acquires the lock for 10s.")
 
 	server.FastForward(11 * time.Second)
-	t.Log("A is paused for 11s, before Unlock.")
+	t.Log("A works for 11s, which is longer than its lease.")
 
 	acquired, err = b.TryLock(t.Context(), 10*time.Second)
 	require.NoError(t, err)
@@ -42,11 +43,11 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	err = a.Unlock(t.Context())
 	if !server.Exists("lock:{order}") {
 		require.NoError(t, err)
-		t.Log("BUG: A resumes, and deletes B's lock.")
+		t.Log("BUG: A finishes and deletes B's lock.")
 		return true
 	}
 	require.ErrorContains(t, err, "not held")
-	t.Log("A resumes, and deletes nothing.")
+	t.Log("A finishes and deletes nothing.")
 	require.NoError(t, b.Unlock(t.Context()))
 	return false
 }
