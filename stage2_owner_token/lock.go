@@ -69,8 +69,8 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if err := checkInput(ctx, l.client, l.name, ttl); err != nil {
 		return false, err
 	}
-	token := rand.Text()
-	taken, err := l.acquire(ctx, token, ttl) // also true if the client sent SET twice
+	token := rand.Text()                     // new for every acquisition
+	taken, err := l.acquire(ctx, token, ttl) // also true after a resent SET
 	if err != nil {
 		return false, explain(err)
 	}

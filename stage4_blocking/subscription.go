@@ -27,8 +27,9 @@ func (l *Lock) newSubscription(lease *leaseInfo) *subscription {
 	return &subscription{client: l.client, channel: key(l.name) + ":" + lease.token}
 }
 
-// sleep returns when the waiter is woken, when its next request is due, or when ctx ends.
-// The confirmation wakes the waiter, too: the lock may have been released before it.
+// sleep returns when the waiter is woken, when its next request is due, or
+// when ctx ends. The subscription's confirmation wakes the waiter, too,
+// because the lock may have been released before it.
 func (s *subscription) sleep(ctx context.Context, due time.Time) error {
 	s.listen(ctx)
 	if !time.Now().Before(due) {

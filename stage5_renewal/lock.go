@@ -160,9 +160,10 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	return err
 }
 
-// Context returns the context for the work. It ends with cause ErrLost before the lease can end, or
-// at the next renewal if the key was deleted, and with cause ErrNotHeld at Unlock. While the lock
-// is not held, the context that Context returns has already ended.
+// Context returns the context for the work. It ends with cause ErrLost
+// before the lease can end, or at the next renewal if the key was deleted,
+// and with cause ErrNotHeld at Unlock. While the lock is not held, the
+// context that Context returns has already ended.
 func (l *Lock) Context() context.Context {
 	if w := l.watchdog.Load(); w != nil {
 		return w.ctx

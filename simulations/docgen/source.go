@@ -25,27 +25,8 @@ func (g *Generator) code(args []string) (string, error) {
 	if function == "" {
 		return markdown.Fence(strings.TrimPrefix(filepath.Ext(file), "."), strings.TrimRight(source, "\n")+"\n"), nil
 	}
-	code, err := functionIn(file, source, function)
+	code, err := declarations.Text(file, source, function)
 	return markdown.Fence("go", code+"\n"), err
-}
-
-// functionIn returns the text of a function, or of a variable such as a script, and of its doc comment.
-func functionIn(file, source, name string) (string, error) {
-	declared, err := declarations.Read(file, source, parser.ParseComments)
-	if err != nil {
-		return "", err
-	}
-	for _, d := range declared {
-		if isCode := d.Kind == token.FUNC || d.Kind == token.VAR; !isCode || d.Name() != name {
-			continue
-		}
-		start := d.Syntax.Pos()
-		if d.Doc != nil {
-			start = d.Doc.Pos()
-		}
-		return source[d.Positions.Position(start).Offset:d.Positions.Position(d.Syntax.End()).Offset], nil
-	}
-	return "", fmt.Errorf("%s has no function %s", file, name)
 }
 
 // diff shows the changes of a function between two files or folders.

@@ -179,7 +179,8 @@ func expandTabs(line string) string { return strings.ReplaceAll(line, "\t", "  "
 // bytes and is repeated on each new line.
 func foldLine(line string, n int) string {
 	const width = Width - 4
-	if len(line) <= width {
+	// Render indents code by two columns. The length includes the line feed.
+	if fitsAsDiff := n > 0 && len(line) <= Width-1; fitsAsDiff || len(line) <= width {
 		return line
 	}
 	indent := len(line[n:]) - len(strings.TrimLeft(line[n:], " "))

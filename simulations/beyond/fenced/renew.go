@@ -15,9 +15,12 @@ type watchdog struct {
 	fence  int64
 }
 
-// startWatchdog starts renewLoop when the first renewal is due, so short work needs no goroutine.
-// The watchdog keeps the values of ctx, but not its end, which limited only the wait.
-func (l *Lock) startWatchdog(ctx context.Context, lease *leaseInfo) *watchdog {
+// startWatchdog starts renewLoop when the first renewal is due, so short
+// work needs no goroutine. The watchdog keeps the values of ctx, but not
+// its end, which limited only the wait.
+func (l *Lock) startWatchdog(
+	ctx context.Context, lease *leaseInfo,
+) *watchdog {
 	w := &watchdog{done: make(chan struct{}), fence: lease.fence}
 	w.ctx, w.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
 	w.start = time.AfterFunc(time.Until(lease.sent.Add(lease.ttl/3)), func() {
