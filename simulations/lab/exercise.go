@@ -177,7 +177,7 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 		} else if err != nil {
 			return err
 		}
-		if isTerminal(l.Out) {
+		if acceptsEscapeCodes(l.Out) {
 			fmt.Fprint(l.Out, "\x1b[2J\x1b[H") // clear it
 		}
 		view := l.viewOf(e, workshop.Request{}, judged, l.wayOnFrom(e))

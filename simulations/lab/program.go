@@ -96,7 +96,7 @@ func runCommand(t *testing.T, args []string, fromMake bool, out *os.File) int {
 		fmt.Fprintln(os.Stderr, "\n"+sentence)
 		os.Exit(1)
 	}
-	if markdown.IsTerminal(os.Stderr) {
+	if acceptsEscapeCodes(os.Stderr) {
 		lab.Progress = os.Stderr
 	}
 	err := lab.Run(args, markdown.ForFile(out))

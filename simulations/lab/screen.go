@@ -59,6 +59,9 @@ func (c progressCleaner) Write(text []byte) (int, error) {
 	return c.Writer.Write(text)
 }
 
+// acceptsEscapeCodes reports whether out is a terminal that can move its cursor and erase text.
+func acceptsEscapeCodes(out io.Writer) bool { return isTerminal(out) && os.Getenv("TERM") != "dumb" }
+
 const (
 	clearLine = "\r\x1b[K"
 	cutLine   = "\x1b[?7l%s\x1b[?7h" // a terminal with fewer columns does not wrap it

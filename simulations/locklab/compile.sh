@@ -14,12 +14,14 @@ case $LAB_LANG in
 	;;
 esac
 
-# show FORMAT COUNT TOTAL replaces the line on a terminal, and adds one elsewhere.
+can_erase() { [ -t 2 ] && [ "$TERM" != dumb ]; }
+
+# show FORMAT COUNT TOTAL replaces the line on a terminal that can erase it, and adds one elsewhere.
 show() {
-	if [ -t 2 ]; then printf "\r\033[K$1" "$2" "$3" >&2; else printf "$1\n" "$2" "$3" >&2; fi
+	if can_erase; then printf "\r\033[K$1" "$2" "$3" >&2; else printf "$1\n" "$2" "$3" >&2; fi
 }
 
-clear_line() { [ ! -t 2 ] || printf '\r\033[K' >&2; }
+clear_line() { ! can_erase || printf '\r\033[K' >&2; }
 trap 'clear_line; trap - INT; kill -INT $$' INT
 
 # missing counts the modules in go.mod that are not downloaded yet.
@@ -45,14 +47,14 @@ total=$(missing)
 stale=$(GOPROXY=off go list -deps -f '{{if and .Stale .GoFiles (not .ForTest) (ne .Name "main")}}{{.ImportPath}}{{end}}' "$@" 2> /dev/null)
 set -- $stale
 
-# With -v, the go command names each package that it compiles. The lines of an error have spaces. Without a
-# terminal, at most eight lines appear.
+# With -v, the go command names each package that it compiles. The lines of an error have spaces. Without such
+# a terminal, at most eight lines appear.
 [ $# = 0 ] || GOPROXY=off go build -v "$@" 2>&1 | {
 	packages=0
 	while read -r _ error; do
 		[ -z "$error" ] && [ "$packages" -lt $# ] || continue
 		packages=$((packages + 1))
-		if [ -t 2 ] || [ $((($# - packages) % ($# / 8 + 1))) = 0 ]; then show "$compile" "$packages" $#; fi
+		if can_erase || [ $((($# - packages) % ($# / 8 + 1))) = 0 ]; then show "$compile" "$packages" $#; fi
 	done
 }
 clear_line

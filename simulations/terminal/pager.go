@@ -8,6 +8,7 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -105,7 +106,7 @@ func (p *Pager) Confirm(prompt, want string) {
 	fmt.Fprint(p.Out, prompt)
 	answer, err := p.In.ReadString('\n')
 	p.ended = err != nil || !strings.EqualFold(strings.TrimSpace(answer), want)
-	if err == nil {
+	if err == nil && os.Getenv("TERM") != "dumb" {
 		fmt.Fprint(p.Out, "\x1b[A\r\x1b[K") // replaces the prompt, which Enter has left
 	}
 	p.Lines = 0

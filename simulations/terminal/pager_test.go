@@ -16,7 +16,15 @@ func newPager(typed string) (*Pager, *bytes.Buffer) {
 	return &Pager{Out: &screen, In: bufio.NewReader(strings.NewReader(typed)), Columns: 10, Rows: 4, Prompt: "more?"}, &screen
 }
 
+func TestDumbTerminalKeepsThePrompt(t *testing.T) {
+	t.Setenv("TERM", "dumb")
+	pager, screen := newPager("\n")
+	fmt.Fprint(pager, "1\n2\n3\n4\n")
+	require.Equal(t, "1\n2\n3\nmore?4\n", screen.String())
+}
+
 func TestPauses(t *testing.T) {
+	t.Setenv("TERM", "xterm")
 	for _, c := range []struct {
 		name, text, typed string
 		pauses            int
