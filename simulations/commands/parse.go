@@ -14,7 +14,8 @@ import (
 // ErrUnknown is the error of Parse for a word that is no command.
 var ErrUnknown error = i18n.Error("there is no command")
 
-var numbered = regexp.MustCompile(`^([a-z]+)(\d+)$`)
+// numbered matches "stage3", and "stage3_lua/", to which a shell completes it.
+var numbered = regexp.MustCompile(`^([a-z]+)(\d+(?:_\w+/?)?)$`)
 
 // folder matches an argument that can only be a folder. No stage has such a name.
 var folder = regexp.MustCompile(`^((\.\.?|~)([/\\]|$)|/|[A-Za-z]:[/\\])`)

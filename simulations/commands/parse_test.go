@@ -47,6 +47,7 @@ func TestParseReadsWhatMakePrints(t *testing.T) {
 func TestParse(t *testing.T) {
 	for line, want := range map[string]string{
 		"stage 3":                                "lesson 3 ",
+		"stage3_lua/":                            "lesson 3_lua/ ",
 		"SHOW=change stage3":                     "lesson 3 change",
 		"lesson3":                                "lesson 3 ",
 		"LOCK=./lock replay RACE=gc-pause":       "replay-lock ./lock gc-pause  ",

@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/docgen"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/locks"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/realredis"
 )
@@ -31,7 +32,7 @@ const whyALock = "why-a-lock.md"
 
 const solutionPrompt = "Enter quits, for the exercise; s and Enter shows the solution. "
 
-const errNoOptionalPart = i18n.Error("only lessons 1 to 5 have an optional part")
+const errNoOptionalPart = i18n.Error("this lesson has no optional part")
 
 const onServer = "The races below run on the server of REDIS_URL, in real time. Races without a waiting process are " +
 	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers and explorations are simulated. This can take a minute."
@@ -158,9 +159,14 @@ func (l *Lab) beyond(arguments) error {
 	return l.print(text)
 }
 
-// stageFolder returns "stage3_lua" for "3".
+// stageFolder returns "stage3_lua" for "3". It also accepts "3_lua" and "3_lua/", because a shell completes "make stage3"
+// to the name of the folder.
 func (l *Lab) stageFolder(stage string) (string, error) {
 	stages := simulations.Stages()
+	completed := "stage" + strings.TrimSuffix(stage, "/")
+	if slices.ContainsFunc(stages, func(s locks.Subject) bool { return s.Name == completed }) {
+		return completed, nil
+	}
 	s, err := simulations.FindSubject(stage, stages)
 	if err != nil {
 		err = i18n.Errorf("there is no stage %q: they are 1 to %d", stage, len(stages))

@@ -129,6 +129,19 @@ func TestLessonsHaveOneIdea(t *testing.T) {
 	})
 }
 
+func TestStageCanBeNamedByItsFolder(t *testing.T) {
+	lab := newLab(t)
+	for _, s := range simulations.Stages() {
+		for _, typed := range []string{s.Name, s.Name + "/"} {
+			folder, err := lab.stageFolder(strings.TrimPrefix(typed, "stage"))
+			require.NoError(t, err)
+			require.Equal(t, s.Name, folder)
+		}
+	}
+	require.Equal(t, lab.run(nil, "stage3"), lab.run(nil, "stage3_lua/"))
+	require.ErrorContains(t, lab.Run([]string{"stage2_lua/"}, false), "no stage")
+}
+
 func TestLastLesson(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		problem, solution, err := lab.guidedLesson(ownLesson, false)
@@ -144,7 +157,7 @@ func TestLastLesson(t *testing.T) {
 func TestLessonsWithoutAnOptionalPart(t *testing.T) {
 	testlevel.Normal(t)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
-		for _, args := range [][]string{{"lesson", "0", "more"}, {"shop", "SHOW=more"}} {
+		for _, args := range [][]string{{"lesson", "0", "more"}, {"job", "SHOW=more"}} {
 			require.ErrorIs(t, lab.Run(args, false), errNoOptionalPart)
 			require.Empty(t, lab.out.String())
 		}

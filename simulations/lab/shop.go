@@ -17,7 +17,7 @@ import (
 )
 
 // shop prints the lesson about using a lock: args are a handler and a situation, for one cell of the table instead, and
-// "change" for the second part only.
+// "change" or "more" for one part only.
 func (l *Lab) shop(args arguments) error {
 	if args.handler+args.situation == "" {
 		return l.printLesson("simulations/shop", "README.md", args.show)

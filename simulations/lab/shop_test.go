@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/testlevel"
 )
 
 func TestStage0(t *testing.T) {
@@ -30,6 +31,29 @@ func TestShopLessons(t *testing.T) {
 			require.Contains(t, newLab(t).run(nil, lesson), "make exercise"+exercise)
 		})
 	}
+}
+
+// Only SHOW=more prints an optional part. The required part names that command, also in make next.
+func TestShopLessonsHaveOptionalParts(t *testing.T) {
+	testlevel.Normal(t)
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		for _, c := range []struct{ lesson, optional, next string }{
+			{shopLesson, "10.001s", "make payment"},
+			{paymentLesson, "Stripe", "make job"},
+		} {
+			_, guided, err := lab.guidedLesson(c.lesson, true)
+			require.NoError(t, err)
+			for _, required := range []string{guided, lab.run(nil, c.lesson, "SHOW=change")} {
+				require.NotContains(t, required, c.optional)
+				require.Contains(t, required, "make "+c.lesson+" SHOW=more")
+			}
+			optional := lab.run(nil, c.lesson, "SHOW=more")
+			requireReadable(t, optional)
+			require.Contains(t, optional, c.optional)
+			require.NotRegexp(t, `</?details>|<!--|-->`, optional, "that is for a browser")
+			require.True(t, strings.HasSuffix(optional, c.next+"\n"), optional)
+		}
+	})
 }
 
 // The only code before the question is Sell, which has no lock, or a starter.

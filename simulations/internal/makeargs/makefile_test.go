@@ -76,6 +76,18 @@ func TestMakeRunsTheSameCommand(t *testing.T) {
 	}
 }
 
+// A shell completes "make stage3" to a folder, which make must not take for a target that is up to date.
+func TestFolderOfAStageStartsItsLesson(t *testing.T) {
+	folders, err := filepath.Glob("../../../stage?_*")
+	require.NoError(t, err)
+	require.Len(t, folders, 5)
+	for _, folder := range folders {
+		for _, goal := range []string{filepath.Base(folder), filepath.Base(folder) + "/"} {
+			require.Equal(t, result{output: "lesson|" + strings.TrimPrefix(goal, "stage")}, typeLine(t, "make "+goal))
+		}
+	}
+}
+
 // Shells complete the targets in make's data base.
 func TestTargetsHaveNames(t *testing.T) {
 	targets := typeLine(t, "make -npq lab").output
