@@ -69,7 +69,7 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if err := checkInput(ctx, l.client, l.name, ttl); err != nil {
 		return false, err
 	}
-	token := rand.Text()                     // new for every acquisition
+	token := rand.Text()
 	taken, err := l.acquire(ctx, token, ttl) // also true after a resent SET
 	if err != nil {
 		return false, explain(err)
