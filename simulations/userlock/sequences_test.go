@@ -55,6 +55,14 @@ func TestViolationOfASequence(t *testing.T) {
 	}
 }
 
+// The late copy of a DEL deletes any key, which is the bug that the races already report.
+func TestResentReleaseAddsNoPromiseToTheVerdictsOfTheStages(t *testing.T) {
+	for _, stage := range simulations.Stages()[:2] {
+		result := sequences.Explore(t, stage, sequences.DefaultBounds(), nil)
+		require.Equal(t, judge.OwnerOnly, result.Violation.Invariant, "%s", result.Report)
+	}
+}
+
 func TestPromisesLimitTheSequences(t *testing.T) {
 	testlevel.Normal(t)
 	c := concludeBySequences(t, "watchdog; renews only once", 3, judge.BoundedWait)

@@ -106,13 +106,16 @@ func (r *run) deliverLate() {
 	}
 	a := r.objects[firstObject]
 	released := slices.Contains(r.steps, lateRenewal) && a.unpaired == 0 && r.isFree(a.name)
-	owner := a.name.owner
+	owner, arrival := a.name.owner, len(r.log.entries)+1
 	for _, late := range r.late {
 		r.executeLate(late)
 	}
 	r.locked(func() { r.late = nil })
 	if owner != nil && a.name.owner == nil && !slices.Contains(r.steps, lateRenewal) {
 		owner.releasedLate = true
+		if owner.process != a.process && r.steps.has(func(s *step) bool { return s.fault == resendRequest }) {
+			r.locked(func() { owner.removedBy, owner.removedAt = a, arrival+1 })
+		}
 	}
 	if released && !r.isFree(a.name) && !r.over {
 		r.violate(violation{

@@ -14,9 +14,22 @@ const (
 
 // nextSteps returns the steps that are worth trying after those of the run.
 func (r *run) nextSteps() []*step {
-	return slices.DeleteFunc(slices.Clone(alphabet), func(s *step) bool {
+	next := slices.DeleteFunc(slices.Clone(alphabet), func(s *step) bool {
 		return !r.offers(s) || !r.withinBounds(s) || !r.addsSomething(s)
 	})
+	// A release that deletes any key should be shown with the rival's key, because a new owner token would not fix it.
+	if i := slices.Index(next, rivalTries); i > 0 && r.previous().fault == resendRequest {
+		return slices.Concat(next[i:i+1], next[:i], next[i+1:])
+	}
+	return next
+}
+
+// previous returns the last step of the run, or an empty step.
+func (r *run) previous() *step {
+	if len(r.steps) == 0 {
+		return new(step)
+	}
+	return r.steps[len(r.steps)-1]
 }
 
 // offers reports whether the lock can take the step. A holder does not change its TTL: an adapter often needs a new
@@ -84,14 +97,13 @@ func (r *run) isUsual() bool {
 func (r *run) addsSomething(s *step) bool {
 	a, b, o := r.objects[firstObject], r.objects[rivalObject], r.objects[s.object]
 	last := len(r.steps)+1 == r.bounds.Length
-	previous := new(step)
-	if len(r.steps) > 0 {
-		previous = r.steps[len(r.steps)-1]
-	}
+	previous := r.previous()
 	afterPause, afterYear := len(r.steps) > 0 && previous.method == noCall, previous == aYearPasses
 	switch {
 	case previous.fault.delays() && s.method == noCall: // a late request matters to the call that overtakes it
 		return false
+	case previous.fault == resendRequest && s == rivalTries:
+		return b.unpaired == 0
 	case previous.fault == resendRequest: // only the same process may use the owner token again
 		return s.method != unlock && o.process == a.process && o.name == a.name && s != lockLate && !r.isOdd(s)
 	case r.steps.has(func(s *step) bool { return s.fault == resendRequest || s.fault.refuses() && s.method != noCall }):

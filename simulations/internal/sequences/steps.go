@@ -77,6 +77,7 @@ var (
 	// lockLate waits for the rival, which releases the lock after almost a lease.
 	lockLate = &step{"a1.lock-late", firstObject, waitingLock, noFault, waiting}
 
+	rivalTries         = &step{"b1.try", rivalObject, tryLock, noFault, twoProcesses}
 	twoLeasesPass      = &step{"wait", "", noCall, noFault, plain}
 	almostALeasePasses = &step{"almost", "", noCall, noFault, lateInLease}
 	cut                = &step{"cut", "", noCall, loseRequests, faulty} // A cannot reach Redis for more than a lease
@@ -95,7 +96,7 @@ var alphabet = []*step{
 	{"a1.unlock", firstObject, unlock, noFault, plain},
 	twoLeasesPass,
 	almostALeasePasses,
-	{"b1.try", rivalObject, tryLock, noFault, twoProcesses},
+	rivalTries,
 	{"b1.unlock", rivalObject, unlock, noFault, twoProcesses},
 	{"a1.lock", firstObject, waitingLock, noFault, waiting},
 	lockLate,
