@@ -25,7 +25,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/slides.md":          "shop-run code picture picture picture code picture shop-run sql shop-run",
 		"simulations/docs/test-your-code.md":  "code code code",
 		"simulations/docs/why-a-lock.md":      "shop-run sql shop-run",
-		"simulations/docs/your-own-code.md":   "sql code sql code code code",
+		"simulations/docs/your-own-code.md":   "sql code sql code code code code",
 		"simulations/shop/README.md":          "code shop-exercises sql code shop-run shop-run",
 		"simulations/shop/job.md":             "code starter-run code",
 		"simulations/shop/payment.md":         "code starter-run code sql sql",

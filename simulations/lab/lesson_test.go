@@ -3,7 +3,6 @@ package lab
 import (
 	"bufio"
 	"cmp"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -56,7 +55,7 @@ func TestLessonsInABrowser(t *testing.T) {
 	}
 	course = append(course, "simulations/shop/README", "simulations/shop/payment", "simulations/shop/job", "simulations/docs/your-own-code")
 	for _, ending := range []string{".md", ".zh-CN.md"} {
-		for i, lesson := range course[:len(course)-1] { // the last one has no answer to unfold
+		for i, lesson := range course {
 			content, err := os.ReadFile(filepath.Join(root, lesson+ending))
 			require.NoError(t, err)
 			page := string(content)
@@ -144,13 +143,21 @@ func TestStageCanBeNamedByItsFolder(t *testing.T) {
 
 func TestLastLesson(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
-		problem, solution, err := lab.guidedLesson(ownLesson, false)
-		require.NoError(t, err)
-		require.NoError(t, errors.Join(lab.print(problem), lab.printSections(solution)))
+		require.NoError(t, lab.printOwnLesson())
 		text := lab.out.String()
 		requireReadable(t, text)
-		require.Regexp(t, `(?s)UPDATE .*func consume.*func refresh.*func withBoth.*func TestOppositeTransfers.*go test `, text)
+		require.Regexp(t, `(?s)UPDATE .*func consume.*func refresh.*func withBoth.*go test .*func TestTwoBuyers.*tx.take`, text)
 		require.NotRegexp(t, `</?details>|<!--|-->|job\.`, text, "that is for a browser")
+
+		enters := strings.Repeat("\n", 30)
+		lab.useTerminal(enters)
+		require.NoError(t, lab.printOwnLesson())
+		screen := lab.out.String()
+		require.Regexp(t, `(?s)go test .*`+regexp.QuoteMeta(i18n.Text(solutionPrompt)), screen)
+		require.NotContains(t, screen, "TestTwoBuyers", "Enter does not reveal the solution")
+		lab.useTerminal(enters[:strings.Count(screen, prompt)] + "s\n" + enters)
+		require.NoError(t, lab.printOwnLesson())
+		require.Contains(t, lab.out.String(), "tx.take")
 	})
 }
 

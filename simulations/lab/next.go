@@ -67,17 +67,29 @@ func (l *Lab) goOn(stage string, check checker) error {
 
 // previewOwnLesson prints the last lesson, and leaves the bookmark alone, because no other command shows that lesson.
 func (l *Lab) previewOwnLesson() error {
-	introduction, sections, err := l.guidedLesson(ownLesson, false)
-	if err != nil {
-		return err
-	}
-	if err := l.print(introduction); err != nil {
-		return err
-	}
-	if err := l.printSections(sections); err != nil {
+	if err := l.printOwnLesson(); err != nil {
 		return err
 	}
 	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To go on there: `%s`", commands.Make("next")))
+}
+
+// printOwnLesson prints the last lesson. The lab does not check its task, so a terminal asks before the solution.
+func (l *Lab) printOwnLesson() error {
+	problem, solution, err := l.guidedLesson(ownLesson, false)
+	if err != nil {
+		return err
+	}
+	introduction := section.Split(problem, 2)[0]
+	if err := l.print(introduction); err != nil {
+		return err
+	}
+	if err := l.printSections(problem); err != nil {
+		return err
+	}
+	if l.pager != nil {
+		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
+	}
+	return l.printSections(solution)
 }
 
 func (v *visit) saveBookmark() { v.unsaved = bookmark{next: v.stops[0].name}.save(v.Root) }
@@ -100,6 +112,12 @@ func (v *visit) command() string {
 
 // beginLesson prints a lesson up to its question, or all of it if it has no exercise.
 func (v *visit) beginLesson() (ending string, err error) {
+	if v.stops[0].lesson == ownLesson {
+		if err := v.printOwnLesson(); err != nil {
+			return "", err
+		}
+		return v.endLesson(), nil
+	}
 	problem, solution, err := v.guidedLesson(v.stops[0].lesson, false)
 	if err != nil {
 		return "", err
@@ -107,9 +125,7 @@ func (v *visit) beginLesson() (ending string, err error) {
 	if err := v.print(problem); err != nil {
 		return "", err
 	}
-	if v.stops[0].lesson != ownLesson { // it asks no question
-		v.pause()
-	}
+	v.pause()
 	if v.stops[1].exercise != nil {
 		return v.beginExercise()
 	}
@@ -157,11 +173,7 @@ func (l *Lab) guidedLesson(lesson string, onlySolution bool) (problem, solution 
 	}
 	l.explainServer()
 	text, _, _ = strings.Cut(text, more)
-	problem, solution, hasQuestion := strings.Cut(text, yourTurn)
-	if !hasQuestion { // the first part is the introduction
-		problem = section.Split(text, 2)[0]
-		solution = text[len(problem):]
-	}
+	problem, solution, _ = strings.Cut(text, yourTurn)
 	problem, _, _ = strings.Cut(problem, ownCommand)
 	solution, _, _ = strings.Cut(solution, ownCommand)
 	return commands.ForCaller(problem), commands.ForCaller(solution), nil

@@ -5,7 +5,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -28,22 +27,9 @@ func TestMistakesAreFound(t *testing.T) {
 		require.Regexp(t, `--- FAIL: `+m.test+` .*\n.*a run fails`, output)
 	}
 
-	// The lesson shows whole lines of the failure of the transfer.
 	_, failure, _ := strings.Cut(output, "--- FAIL: TestOppositeTransfers")
 	failure, _, _ = strings.Cut(failure, "Repeat this run")
 	require.NotContains(t, failure, "cluster.go", "the release after giving up has the line of the user")
-	for _, page := range []string{"your-own-code.md", "your-own-code.zh-CN.md"} {
-		text, err := os.ReadFile("../../docs/" + page)
-		require.NoError(t, err)
-		shown := regexp.MustCompile("(?s)```text(.*?)```").FindSubmatch(text)
-		require.NotNil(t, shown, page)
-		rest := failure
-		for line := range strings.Lines(string(shown[1])) {
-			var found bool
-			_, rest, found = strings.Cut(rest, line)
-			require.True(t, found, "%s has %q, unlike this run:%s", page, line, failure)
-		}
-	}
 }
 
 func runWithMistakes(t *testing.T) string {

@@ -1,0 +1,84 @@
+package seats
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/locktest"
+)
+
+// Each transaction adds 1 to two rows, and the test counts how it can end.
+func TestFakeIsAtomicAndUnlocks(t *testing.T) {
+	type outcome struct {
+		errors, crashes, stored int
+	}
+	seen := map[outcome]bool{}
+	locktest.Explore(t, func(run *locktest.Run) {
+		db, o := newDatabase(map[string]int{}), outcome{}
+		for range 2 {
+			run.Process(func(ctx context.Context, _ *redis.Client) {
+				locktest.OnCrash(ctx, func() { o.crashes++ })
+				err := db.transact(ctx, func(tx *transaction) error {
+					return errors.Join(tx.add(ctx, "x", 1), tx.add(ctx, "y", 1))
+				})
+				if err != nil {
+					o.errors++
+				}
+				locktest.Step(ctx, "a crash can also follow a failed commit")
+			})
+		}
+		run.Wait()
+		o.stored = db.rows["x"]
+		seen[o] = true
+		require.Equal(run, o.stored, db.rows["y"])
+		require.GreaterOrEqual(run, o.stored, 2-o.errors-o.crashes)
+		for row, lock := range db.locks {
+			require.Empty(run, lock, row)
+		}
+	}, locktest.Faults(2, locktest.Crash, locktest.FailedCall))
+	for _, o := range []outcome{{0, 0, 2}, {1, 0, 1}, {1, 0, 2}, {0, 1, 1}, {0, 1, 2}} {
+		require.True(t, seen[o], "%+v", o)
+	}
+}
+
+// A locks a row for a minute and rolls back. Meanwhile, B can read the row but not write it.
+func TestFakeIsolatesAndRollsBack(t *testing.T) {
+	locktest.Explore(t, func(run *locktest.Run) {
+		db, errWork := newDatabase(map[string]int{"x": 1}), errors.New("no")
+		get := func(ctx context.Context, tx *transaction) int {
+			x, err := tx.get(ctx, "x")
+			require.NoError(run, err)
+			return x
+		}
+		run.Process(func(ctx context.Context, _ *redis.Client) {
+			require.Equal(run, errWork, db.transact(ctx, func(tx *transaction) error {
+				require.NoError(run, tx.add(ctx, "x", 5))
+				require.Equal(run, 6, get(ctx, tx))
+				time.Sleep(time.Minute)
+				return errWork
+			}))
+		})
+		run.Process(func(ctx context.Context, _ *redis.Client) {
+			time.Sleep(time.Second)
+			require.NoError(run, db.transact(ctx, func(tx *transaction) error {
+				require.Equal(run, 1, get(ctx, tx))
+				short, cancel := context.WithTimeout(ctx, time.Second)
+				defer cancel()
+				require.ErrorIs(run, tx.add(short, "x", 1), context.DeadlineExceeded)
+				for _, want := range []bool{true, false} {
+					ok, err := tx.take(ctx, "x", 1)
+					require.NoError(run, err)
+					require.Equal(run, want, ok)
+				}
+				return nil
+			}))
+		})
+		run.Wait()
+		require.Equal(run, 0, db.rows["x"])
+	}, locktest.Expiries(0))
+}
