@@ -128,3 +128,5 @@ func (tx *transaction) lock(ctx context.Context, row string) error {
 	tx.rows[row] = tx.db.rows[row]
 	return ctx.Err()
 }
+
+//lint:file-ignore U1000 A test need not use every method of the fake.

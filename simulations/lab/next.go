@@ -86,6 +86,7 @@ func (l *Lab) printOwnLesson() error {
 	if err := l.printSections(problem); err != nil {
 		return err
 	}
+	fmt.Fprintln(l.Out)
 	if l.pager != nil {
 		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
 	}
