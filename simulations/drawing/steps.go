@@ -33,7 +33,39 @@ type Group struct {
 
 // Steps are the events of a trace as they are drawn. Events that repeat, alone or in groups, as those of a waiter that
 // polls, are drawn once. One more step stands for all repetitions.
-func Steps(tr trace.Trace) []Step { return stepsWith(tr, wording{Action, explainedResult}) }
+func Steps(tr trace.Trace) []Step {
+	return stepsWith(withoutFalsePauses(tr), wording{Action, explainedResult})
+}
+
+// withoutFalsePauses corrects two processes that have a pending command at the end of a run, and so would be drawn as
+// paused: a waiter that has slept until then, and a holder that works while its renewal hangs.
+func withoutFalsePauses(tr trace.Trace) trace.Trace {
+	if len(tr) == 0 {
+		return tr
+	}
+	end := tr[len(tr)-1]
+	end.Doing = slices.Clone(end.Doing)
+	for i, doing := range end.Doing {
+		switch name := string(rune('A' + i)); {
+		case doing != trace.Standing:
+		case end.Kind == trace.StillFree && !isPaused(tr, name):
+			end.Doing[i] = trace.Nothing
+		case end.Kind == trace.LeaseEnded && end.Conflict == trace.Conflict{Kind: trace.LossNotReported, Process: name}:
+			end.Doing[i] = trace.Working
+		}
+	}
+	return append(slices.Clone(tr[:len(tr)-1]), end)
+}
+
+// isPaused reports whether the last event of the process is the start of a pause.
+func isPaused(tr trace.Trace, process string) bool {
+	for _, e := range slices.Backward(tr) {
+		if e.Actor == process {
+			return e.Kind == trace.Stopped
+		}
+	}
+	return false
+}
 
 // RawSteps is Steps for programs: it has the commands and replies as they were sent, and not their meaning.
 func RawSteps(tr trace.Trace) []Step { return stepsWith(tr, wording{action, rawResult}) }

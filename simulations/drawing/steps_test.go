@@ -14,6 +14,7 @@ import (
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/picture"
 	"redislocklab/simulations/toy"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
 )
 
@@ -99,5 +100,25 @@ func TestRepeatedGroupsAreDrawnOnce(t *testing.T) {
 			}
 			require.Equal(t, all, expanded)
 		})
+	}
+}
+
+func TestOnlyAProcessThatWasHeldUpIsDrawnAsPaused(t *testing.T) {
+	standing := []trace.Doing{trace.Standing}
+	notTold := trace.Conflict{Kind: trace.LossNotReported, Process: "A"}
+	for name, c := range map[string]struct {
+		before trace.Kind
+		end    trace.Event
+		want   trace.Doing
+	}{
+		"a waiter that slept":          {trace.Subscribed, trace.Event{Kind: trace.StillFree}, trace.Nothing},
+		"a paused waiter":              {trace.Stopped, trace.Event{Kind: trace.StillFree}, trace.Standing},
+		"a holder whose renewal hangs": {trace.Entered, trace.Event{Kind: trace.LeaseEnded, Conflict: notTold}, trace.Working},
+		"a paused holder":              {trace.Entered, trace.Event{Kind: trace.LeaseEnded}, trace.Standing},
+	} {
+		c.end.Doing = standing
+		run := trace.Trace{{Kind: c.before, Actor: "A", Doing: standing}, c.end}
+		require.Equal(t, c.want, drawing.Steps(run)[1].DoingOf("A"), name)
+		require.Equal(t, trace.Standing, drawing.RawSteps(run)[1].DoingOf("A"), "programs get the run as it was recorded")
 	}
 }
