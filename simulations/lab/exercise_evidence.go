@@ -78,10 +78,26 @@ func violation(_ workshop.Exercise, f userlock.Finding, colours markdown.Colours
 func lockRun(f userlock.Finding, colours markdown.Colours) part {
 	if f.Run != nil {
 		if shown, sentences := f.Run.Parts(); len(shown) > 0 {
+			shown = withoutWrites(shown)
 			return timeline(func(lines int) string { return drawing.ShortLanes(shown, lines) }, f.Message+"\n"+sentences, colours)
 		}
 	}
 	return beginning(evidence, 3, quoted(f.Story))
+}
+
+// withoutWrites omits the writes to the protected resource, which no exercise on locks is about, unless they are part of
+// a conflict.
+func withoutWrites(run trace.Trace) (kept trace.Trace) {
+	renumbered := make([]int, len(run)+1) // events are counted from 1
+	for i, e := range run {
+		conflicts := e.Conflict.Kind != "" || slices.ContainsFunc(run[i:], func(later trace.Event) bool { return later.Against == i+1 })
+		if e.Kind != trace.Accepted || conflicts {
+			e.Against = renumbered[e.Against]
+			kept = append(kept, e)
+		}
+		renumbered[i+1] = len(kept)
+	}
+	return kept
 }
 
 // sales shows the run of a situation, or says why there is none.

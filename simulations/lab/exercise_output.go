@@ -107,7 +107,7 @@ func (l *Lab) briefParts(r exerciseView, colours markdown.Colours) []part {
 	e, j := r.Exercise, r.Judged
 	checks := r.checks(colours)
 	if last := j.Last(); last.Bounds != nil && last.Verdict == verdict.Broken {
-		checks = fixed(r.heading(colours) + codeLines(verdictColumn(last.Verdict)+i18n.Text("another order of the steps")+"\n", colours))
+		checks = fixed(r.heading(colours) + codeLines(verdictColumn(last.Verdict)+i18n.Text("a run with unlucky timing")+"\n", colours))
 	}
 	advice := cmp.Or(r.wrongFile, j.Advice)
 	parts := []part{checks, beginning(essential, 3, paragraphs(advice))}

@@ -154,3 +154,19 @@ func TestStartersAndAnswersFitTheScreen(t *testing.T) {
 		}
 	})
 }
+
+func TestExerciseOnLocksShowsNoWrites(t *testing.T) {
+	write := trace.Event{Kind: trace.Accepted, Actor: "A"}
+	run := trace.Trace{write, {Kind: trace.Entered, Actor: "A"}, write, {Kind: trace.Entered, Actor: "B"}}
+	run[3].SetConflict(trace.Conflict{Kind: trace.Overlap, Process: "A"}, 2)
+	report := verdict.Report{Verdict: verdict.Broken, Trace: run}
+	judged := userlock.Judged{Findings: []userlock.Finding{{Step: "a race", Verdict: verdict.Broken, Run: &report}}}
+	for _, e := range workshop.Exercises() {
+		text := newLab(t).exerciseResult(e, workshop.Request{}, judged, wayOn{}, false)
+		require.Contains(t, text, "<- so is A")
+		require.NotContains(t, text, drawing.Action(write))
+	}
+	require.Equal(t, 1, withoutWrites(run)[1].Against, "the conflict still points to its event")
+	run[3].Against = 3
+	require.Len(t, withoutWrites(run), 3, "a write that is part of the conflict stays")
+}

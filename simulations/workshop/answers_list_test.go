@@ -118,7 +118,7 @@ var answers = []answer{
 		{"\treturn nil\n}\n", "\treturn l.client.RPush(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
 	{exercise: 4, name: "an attempt every 400ms", breaks: "the rules of step 2", advice: polls, edits: []edit{attemptEvery("400*time.Millisecond")}},
-	{exercise: 4, name: "a subscription that is read later", breaks: "every interleaving of 2 processes, no expiry, up to 1 delay", edits: []edit{
+	{exercise: 4, name: "a subscription that is read later", breaks: "every interleaving of 2 processes, no expiry, up to 1 delay", advice: unconfirmed, edits: []edit{
 		{"error {\n\tfor {\n", "error {\n\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\tdefer wake.Close()\n\tfor {\n"},
 		{"\t\tcase <-time.After(max", "\t\tcase <-wake.Channel():\n\t\tcase <-time.After(max"},
 		{"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
@@ -129,7 +129,7 @@ var answers = []answer{
 		{"\t\tcase <-time.After(max", "\t\tcase <-wake.Channel():\n\t\tcase <-time.After(max"},
 		{"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
-	{exercise: 4, name: "a subscription after the attempt", breaks: "every interleaving of 2 processes, no expiry, up to 1 pause", edits: []edit{
+	{exercise: 4, name: "a subscription after the attempt", breaks: "every interleaving of 2 processes, no expiry, up to 1 pause", advice: unconfirmed, edits: []edit{
 		{"\t\tselect {\n", "\t\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\t\tdefer wake.Close()\n\t\tselect {\n\t\tcase <-wake.Channel():\n"},
 		{"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
@@ -151,10 +151,10 @@ var answers = []answer{
 		edit{"\tdeleted, err := unlock.Run(", "\tl.wire.Lock()\n\tdefer l.wire.Unlock()\n\tdeleted, err := unlock.Run("},
 		edit{"\textended, err := extend.Run(", "\tl.wire.Lock()\n\textended, err := extend.Run("},
 		edit{"\tswitch {\n", "\tl.wire.Unlock()\n\tswitch {\n"})},
-	{exercise: 5, name: "a lease that starts at the reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "a lease that starts at the reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", advice: "and not when the reply arrived", edits: append(slices.Clone(watchdog),
 		edit{"token, sent := rand.Text(), time.Now()", "token := rand.Text()"}, edit{"ttl, sent))", "ttl, time.Now()))"},
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
-	{exercise: 5, name: "a renewal that counts from its reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "a renewal that counts from its reply", breaks: "every interleaving of 1 process, up to 1 expiry, up to 1 delay", advice: "command at 3.333s, and not when the reply arrived at 7.333s", edits: append(slices.Clone(watchdog),
 		edit{"\tsent := time.Now()\n", ""}, edit{"expiry.Reset(time.Until(sent.Add(valid)))", "expiry.Reset(valid)"})},
 	{exercise: 5, name: "a watchdog that is never stopped", breaks: "the rules of step 2", edits: append(slices.Clone(watchdog),
 		edit{"\tw.cancel(ErrNotHeld)\n\t<-w.ended\n", ""}, edit{"case extended == 0:", "case extended < 0:"})},

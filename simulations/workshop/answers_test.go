@@ -68,7 +68,7 @@ func TestAnswers(t *testing.T) {
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	all = slices.Concat(all, hinted, stepByStep, waiters, carried)
+	all = slices.Concat(all, hinted, stepByStep, waiters, carried, mistimed)
 	if !testlevel.IsLong() { // a few mistakes stand for all wrong answers, because each takes a while to build
 		all = slices.DeleteFunc(all, answer.isWrong)
 	}

@@ -18,7 +18,7 @@ var releasedStarters = map[int][]string{
 	2:  {"2f9043c1c8dd9a92"},
 	3:  {"2e4e1a468c1bf6d2"},
 	4:  {"824a2696cf9a91ee"},
-	5:  {"cdcc3e686e4d7da2"},
+	5:  {"cdcc3e686e4d7da2", "fd2b8216407c1f40"},
 	9:  {"e7d39f8297e8ec4b"},
 	10: {"91f6a21297e73e69"},
 	11: {"83303dfc30178b2b"},

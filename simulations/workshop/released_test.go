@@ -145,20 +145,32 @@ func copyWith(t *testing.T, e Exercise, files userlock.Files) (copied string) {
 }
 
 func TestEarlierStarterIsNoWorkOfTheReader(t *testing.T) {
-	e := All()[9]
-	earlier, err := os.ReadFile("testdata/released_starters/exercise10.go.txt")
-	require.NoError(t, err)
-	for text, isWork := range map[string]bool{string(earlier): false, string(earlier) + "// mine\n": true} {
-		files := userlock.Files{e.File(): []byte(text), e.File() + ".starter": starter(t, e.Number)}
-		copied := copyWith(t, e, files)
-		require.Equal(t, !isWork, e.Untouched(copied, files))
-		changed, err := e.Changed(copied)
+	for name, number := range map[string]int{"exercise10": 10, "exercise5_with_watchdog": 5} {
+		e := All()[number-1]
+		earlier, err := os.ReadFile("testdata/released_starters/" + name + ".go.txt")
 		require.NoError(t, err)
-		require.Equal(t, isWork, changed)
-		kept, err := e.Reset(copied)
-		require.NoError(t, err)
-		require.Equal(t, isWork, len(kept) == 1)
+		for text, isWork := range map[string]bool{string(earlier): false, string(earlier) + "// mine\n": true} {
+			files := userlock.Files{e.File(): []byte(text), e.File() + ".starter": starter(t, e.Number)}
+			copied := copyWith(t, e, files)
+			if e.Given != nil && !e.IsHandler() { // the given files of a starter come from that stage
+				require.NoError(t, os.CopyFS(filepath.Join(copied, e.From), os.DirFS(filepath.Join(root, e.From))))
+			}
+			require.Equal(t, !isWork, e.Untouched(copied, files), name)
+			changed, err := e.Changed(copied)
+			require.NoError(t, err)
+			require.Equal(t, isWork, changed, name)
+			kept, err := e.Reset(copied)
+			require.NoError(t, err)
+			require.Equal(t, isWork, len(kept) == 1, name)
+		}
 	}
+}
+
+// Only the task has changed since that starter, so the answers that are tested with today's also stand for work begun with it.
+func TestEarlierStarterOf5HasTheSameCode(t *testing.T) {
+	earlier, err := os.ReadFile("testdata/released_starters/exercise5_with_watchdog.go.txt")
+	require.NoError(t, err)
+	require.Equal(t, string(withoutTask(starter(t, 5), nil)), string(withoutTask(earlier, nil)))
 }
 
 func TestCarryReplacesAnEarlierStarter(t *testing.T) {

@@ -1,19 +1,27 @@
 // Exercise 5: renew the lease, and report its loss.
 //
-// The work can take longer than the lease, so a goroutine must renew it: the watchdog. The method
-// Context() context.Context returns the context for the work. While no lock is held, it has ended
-// with cause ErrNotHeld. The rules of exercises 3 and 4 still apply, but Lock may poll.
+// The work can take longer than the lease, so a goroutine, the watchdog, must renew it. The method
+// Context() context.Context returns the context for the work. While no lock is held, it is already
+// cancelled, with cause ErrNotHeld unless the lock was lost. The rules of exercises 3 and 4 still
+// apply, but Lock may poll.
 //
-//  1. Renew. Every third of the TTL, set the TTL of the key again, but only if the key still has
-//     our token. Context has the values of the ctx that acquired the lock, but neither it nor the
-//     watchdog ends with that ctx.
-//  2. Stop. Unlock first ends the context with cause ErrNotHeld, and waits for the watchdog, which
-//     returns at once unless it is waiting for a reply of Redis. No renewal may follow.
-//  3. Report the loss. End the context with your own error ErrLost as its cause if a renewal finds
-//     no key or another token, or when 99 percent of the TTL has passed since the last successful
-//     SET or renewal was sent, even while a command hangs. After an error of Redis, try again at
-//     the next third. After a loss, each Unlock joins ErrLost to the error that it would return
-//     otherwise, such as ErrNotHeld.
+//  1. Renew. Every third of the TTL, reset the key's TTL if it still has our token. Context keeps
+//     the values of the ctx that acquired the lock, but cancelling that ctx affects neither Context
+//     nor the watchdog.
+//  2. Stop. Unlock first cancels Context with cause ErrNotHeld and waits for the watchdog, which
+//     returns at once unless it is waiting for Redis to reply. No renewal may follow.
+//  3. Report the loss. Cancel Context with your own error ErrLost as the cause.
+//
+// These rules say when and how to report it:
+//
+//   - The lock is lost if a renewal finds no key or another token.
+//   - It is also lost once 99 percent of the TTL has passed since the last successful SET or
+//     renewal was sent.
+//   - Report that on time even while a renewal hangs. By default, cancelling a context does not
+//     interrupt a command that go-redis has sent.
+//   - If a renewal returns an error, try again at the next third of the TTL.
+//   - After a loss, every Unlock joins ErrLost to the error that it would otherwise return, such as
+//     ErrNotHeld.
 package exercise
 
 import (

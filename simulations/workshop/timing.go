@@ -1,0 +1,91 @@
+package workshop
+
+import (
+	"slices"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/userlock"
+)
+
+// timingMistake says why a waiter slept through a release, or why a holder was not told of its loss. It states only what
+// the events of the run show, and returns "" if they show none of the usual causes.
+func timingMistake(f userlock.Finding) string {
+	if f.Run == nil || len(f.Run.Trace) == 0 {
+		return ""
+	}
+	run := f.Run.Trace
+	switch end := run[len(run)-1]; {
+	case end.Conflict.Kind == trace.FreeTooLong && end.Against > 0:
+		return missedRelease(run, end.Against-1)
+	case end.Conflict.Kind == trace.LossNotReported && end.Kind == trace.LeaseEnded:
+		return unnoticedExpiry(run[:len(run)-1], end)
+	}
+	return ""
+}
+
+// missedRelease explains why the last message woke no waiter. The event at index freed has made the lock free.
+func missedRelease(run trace.Trace, freed int) string {
+	published := lastIndex(run, func(e trace.Event) bool {
+		return (e.Kind == trace.Published || e.Kind == trace.Carried) && e.Command.Name == "publish" && len(e.Command.Args) > 0
+	})
+	if published < freed || run[published].Actor != run[freed].Actor {
+		return ""
+	}
+	message := run[published]
+	confirmed := lastIndex(run, func(e trace.Event) bool {
+		return e.Kind == trace.Subscribed && e.Command.Name == "subscribe" && e.Command.Reply.Text != string(trace.Delayed) &&
+			slices.Contains(e.Command.Args, message.Command.Args[0])
+	})
+	if confirmed < published || message.Command.Reply.Text != "0" {
+		return ""
+	}
+	waiter := run[confirmed].Actor
+	if lastIndex(run, func(e trace.Event) bool { return e.Kind == trace.Carried && e.Actor == waiter }) > confirmed {
+		return ""
+	}
+	return i18n.Sprintf("%s published its message before Redis had confirmed %s's subscription, "+
+		"and %s did not try the lock again after the confirmation.", message.Actor, waiter, waiter)
+}
+
+// unnoticedExpiry explains what the holder's commands went through between the start of its last lease and its expiry.
+func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
+	holder, expired := expiry.Conflict.Process, trace.Seconds(expiry.At)
+	began := slices.IndexFunc(run, func(e trace.Event) bool { return e.Owner == holder && e.Ends == expiry.At })
+	own := slices.DeleteFunc(slices.Clone(run[max(began, 0):]), func(e trace.Event) bool { return e.Actor != holder })
+	if began < 0 || run[began].Actor != holder || run.Has(trace.Stopped) { // a pause shifts the times
+		return ""
+	}
+	arrived := slices.IndexFunc(own, func(e trace.Event) bool { return e.Kind == trace.ReplyArrived })
+	if arrived > 1 && own[1].Kind == trace.ReplyDelayed {
+		return i18n.Sprintf("The lease that expired at %s began when Redis ran %s's command at %s, and not when the reply arrived at %s.",
+			expired, holder, trace.Seconds(own[0].At), trace.Seconds(own[arrived].At))
+	}
+	timedOut := lastIndex(own, func(e trace.Event) bool {
+		isScript := e.Command.Name == "eval" || e.Command.Name == "evalsha" // these have the default read timeout
+		return e.Kind == trace.Lost && e.Command.Reply.Text == trace.NoReply && isScript
+	})
+	if timedOut < 0 {
+		return ""
+	}
+	sent, gaveUp := trace.Seconds(own[timedOut].At-sim.DefaultReadTimeout), trace.Seconds(own[timedOut].At)
+	sentence := i18n.Sprintf("The renewal that %s sent at %s hung until %s, and nothing cancelled Context before the lease expired at %s.",
+		holder, sent, gaveUp, expired)
+	if expiry.DoingOf(holder) == trace.Standing { // a holder that must be told is not paused, so one of its commands is pending
+		sentence = i18n.Sprintf("The renewal that %s sent at %s hung until %s, "+
+			"and another was still waiting for its reply when the lease expired at %s.", holder, sent, gaveUp, expired)
+	}
+	return i18n.Sprintf("%s By default, cancelling a context does not interrupt a command that go-redis has sent, "+
+		"so the lease needs its own timer.", sentence)
+}
+
+// lastIndex returns the index of the last event that matches, or -1.
+func lastIndex(run trace.Trace, matches func(trace.Event) bool) int {
+	for i, e := range slices.Backward(run) {
+		if matches(e) {
+			return i
+		}
+	}
+	return -1
+}

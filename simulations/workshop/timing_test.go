@@ -1,0 +1,116 @@
+package workshop
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
+)
+
+const (
+	unconfirmed = "A published its message before Redis had confirmed B's subscription"
+	noFault     = "every interleaving of 2 processes, up to 1 expiry, no fault"
+
+	// renewsWithDeadline watches the lease only between two renewals.
+	renewsWithDeadline = `tick := time.Tick(ttl / 3)
+	for {
+		select {
+		case <-w.ctx.Done():
+			return
+		case <-time.After(timeLeft(sent, ttl)):
+			w.cancel(ErrLost)
+			return
+		case <-tick:
+		}
+		now := time.Now()
+		ctx, cancel := context.WithTimeout(w.ctx, timeLeft(sent, ttl))
+		n, err := extend.Run(ctx, l.client, []string{key(l.name)}, token, ttl.Milliseconds()).Int64()
+		cancel()
+		if err == nil && n == 0 {
+			w.cancel(ErrLost)
+		} else if err == nil {
+			sent = now
+		}
+	}
+`
+)
+
+// mistimed has wrong answers that fail only with unlucky timing. The list answers has more of them.
+var mistimed = []answer{
+	{
+		exercise: 5, name: "a deadline for each renewal", breaks: noFault,
+		edits:  []edit{extendScript, {renewTodo, renewsWithDeadline}, {stopTodo + "\treturn nil\n", "hint 5hint 8"}},
+		advice: "sent at 3.333s hung until 8.333s, and another was still waiting for its reply when the lease expired at 10s. By default",
+	},
+}
+
+func mistakeIn(run trace.Trace) string {
+	return timingMistake(userlock.Finding{Run: &verdict.Report{Trace: run}})
+}
+
+// requireSilence changes the run in each of these ways, after which its cause no longer applies.
+func requireSilence(t *testing.T, run trace.Trace, changes map[string]func(trace.Trace)) {
+	t.Helper()
+	for name, change := range changes {
+		changed := slices.Clone(run)
+		change(changed)
+		require.Empty(t, mistakeIn(changed), name)
+	}
+}
+
+func TestMissedReleaseIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
+	subscribe := trace.Command{Name: "subscribe", Args: []string{"free"}}
+	publish := trace.Command{Name: "publish", Args: []string{"free", ""}, Reply: trace.Reply{Text: "0"}}
+	run := trace.Trace{
+		{Kind: trace.Carried, Actor: "B", Owner: "A"},
+		{Kind: trace.Carried, Actor: "A"},
+		{Kind: trace.Published, Actor: "A", Command: publish},
+		{Kind: trace.Subscribed, Actor: "B", Command: subscribe},
+		{Kind: trace.Carried, Actor: "A"},
+		{Kind: trace.StillFree, Conflict: trace.Conflict{Kind: trace.FreeTooLong}, Against: 2},
+	}
+	require.Contains(t, mistakeIn(run), unconfirmed)
+	requireSilence(t, run, map[string]func(trace.Trace){
+		"no message":            func(r trace.Trace) { r[2] = r[1] },
+		"a message too early":   func(r trace.Trace) { r[0], r[2] = r[2], r[1] },
+		"another channel":       func(r trace.Trace) { r[3].Command.Args = []string{"other"} },
+		"subscribed in time":    func(r trace.Trace) { r[0] = r[3]; r[3] = r[4] },
+		"never confirmed":       func(r trace.Trace) { r[3].Command.Reply.Text = string(trace.Delayed) },
+		"the message arrived":   func(r trace.Trace) { r[2].Command.Reply.Text = "1" },
+		"the waiter went on":    func(r trace.Trace) { r[4].Actor = "B" },
+		"the lease has expired": func(r trace.Trace) { r[1] = trace.Event{Kind: trace.LeaseEnded} },
+		"another conflict":      func(r trace.Trace) { r[5].Conflict.Kind = trace.WaitTooLong },
+	})
+}
+
+func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
+	const s = time.Second
+	renewal := trace.Command{Name: "evalsha", Reply: trace.Reply{Error: true, Text: trace.NoReply}}
+	run := trace.Trace{
+		{Kind: trace.Carried, Actor: "A", Owner: "A", Ends: 10 * s},
+		{Kind: trace.Entered, Actor: "A", Owner: "A", Ends: 10 * s},
+		{At: 8 * s, Kind: trace.Lost, Actor: "A", Owner: "A", Ends: 10 * s, Command: renewal},
+		{At: 10 * s, Kind: trace.LeaseEnded, Conflict: trace.Conflict{Kind: trace.LossNotReported, Process: "A"}},
+	}
+	require.Contains(t, mistakeIn(run), "sent at 3s hung until 8s, and nothing cancelled Context before the lease expired at 10s. By default")
+	requireSilence(t, run, map[string]func(trace.Trace){
+		"no renewal":          func(r trace.Trace) { r[2] = r[1] },
+		"an immediate error":  func(r trace.Trace) { r[2].Command.Reply = trace.Reply{} },
+		"a blocking command":  func(r trace.Trace) { r[2].Command.Name = "wait" },
+		"another process":     func(r trace.Trace) { r[2].Actor = "B" },
+		"a pause":             func(r trace.Trace) { r[1].Kind = trace.Stopped },
+		"the key was deleted": func(r trace.Trace) { r[3].Kind = trace.Carried },
+		"a later renewal went through": func(r trace.Trace) {
+			r[1], r[2], r[3].At = r[2], trace.Event{At: 9 * s, Kind: trace.Carried, Actor: "A", Owner: "A", Ends: 19 * s}, 19*s
+		},
+	})
+	run[3].Doing = []trace.Doing{trace.Standing}
+	require.Contains(t, mistakeIn(run), "another was still waiting for its reply")
+	run[1].Kind, run[2].Kind = trace.ReplyDelayed, trace.ReplyArrived
+	require.Contains(t, mistakeIn(run), "command at 0s, and not when the reply arrived at 8s")
+}
