@@ -57,10 +57,10 @@ func withoutFalsePauses(tr trace.Trace) trace.Trace {
 	return append(slices.Clone(tr[:len(tr)-1]), end)
 }
 
-// isPaused reports whether the last event of the process is the start of a pause.
+// isPaused reports whether the process has been paused and has not resumed.
 func isPaused(tr trace.Trace, process string) bool {
 	for _, e := range slices.Backward(tr) {
-		if e.Actor == process {
+		if e.Actor == process && (e.Kind == trace.Stopped || e.Kind == trace.WentOn) {
 			return e.Kind == trace.Stopped
 		}
 	}

@@ -121,4 +121,12 @@ func TestOnlyAProcessThatWasHeldUpIsDrawnAsPaused(t *testing.T) {
 		require.Equal(t, c.want, drawing.Steps(run)[1].DoingOf("A"), name)
 		require.Equal(t, trace.Standing, drawing.RawSteps(run)[1].DoingOf("A"), "programs get the run as it was recorded")
 	}
+
+	// Redis can confirm a subscription, or run a late command, while its sender is paused.
+	for during, want := range map[trace.Kind]trace.Doing{
+		trace.Subscribed: trace.Standing, trace.ArrivedLate: trace.Standing, trace.WentOn: trace.Nothing,
+	} {
+		run := trace.Trace{{Kind: trace.Stopped, Actor: "A"}, {Kind: during, Actor: "A"}, {Kind: trace.StillFree, Doing: standing}}
+		require.Equal(t, want, drawing.Steps(run)[2].DoingOf("A"), during)
+	}
 }
