@@ -25,14 +25,17 @@ func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
 	l.solve(1)
 	for _, place := range []string{"lesson 0", "exercise 1", "lesson 3", "lesson own"} {
 		require.NoError(t, bookmark{next: place}.save(l.Root))
-		for enters := 0; readBookmark(l.Root).next == place; enters++ {
-			require.Less(t, enters, 20)
-			l.useTerminal(strings.Repeat("\n", enters) + "q\n")
+		for typed := ""; readBookmark(l.Root).next == place; typed += "\n" {
+			require.Less(t, len(typed), 20, place)
+			l.useTerminal(typed + "q\n")
 			require.NoError(t, l.goOn("", l.check))
 			shown := !strings.Contains(l.out.String(), "You have not seen all")
 			require.Equal(t, shown, readBookmark(l.Root).next != place, l.out.String())
 			require.LessOrEqual(t, strings.Count(l.out.String(), "Your lock was copied"), 1)
-			require.False(t, shown && enters == 0, "%s has a prompt", place)
+			require.False(t, shown && typed == "", "%s has a prompt", place)
+			if strings.Contains(l.out.String(), solutionPrompt) && !strings.Contains(typed, "s") {
+				typed += "s" // the last lesson ends only after its solution
+			}
 		}
 	}
 }
