@@ -77,7 +77,7 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 			"and another was still waiting for its reply when the lease expired at %s.", holder, sent, gaveUp, expired)
 	}
 	return i18n.Sprintf("%s By default, cancelling a context does not interrupt a command that go-redis has sent, "+
-		"so the lease needs its own timer.", sentence)
+		"so a separate timer must cancel Context in time.", sentence)
 }
 
 // lastIndex returns the index of the last event that matches, or -1.
