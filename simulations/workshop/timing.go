@@ -42,7 +42,10 @@ func missedRelease(run trace.Trace, freed int) string {
 		return ""
 	}
 	waiter := run[confirmed].Actor
-	if lastIndex(run, func(e trace.Event) bool { return e.Kind == trace.Carried && e.Actor == waiter }) > confirmed {
+	tried := lastIndex(run, func(e trace.Event) bool {
+		return e.Kind == trace.Carried && e.Actor == waiter && e.Command.Name != "pttl" && e.Command.Name != "ttl"
+	})
+	if tried > confirmed {
 		return ""
 	}
 	return i18n.Sprintf("%s published its message before Redis had confirmed %s's subscription, "+

@@ -86,6 +86,10 @@ func TestMissedReleaseIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 		"the lease has expired": func(r trace.Trace) { r[1] = trace.Event{Kind: trace.LeaseEnded} },
 		"another conflict":      func(r trace.Trace) { r[5].Conflict.Kind = trace.WaitTooLong },
 	})
+	for _, name := range []string{"pttl", "ttl"} {
+		run[4] = trace.Event{Kind: trace.Carried, Actor: "B", Command: trace.Command{Name: name}}
+		require.Contains(t, mistakeIn(run), unconfirmed, "%s is no attempt to acquire the lock", name)
+	}
 }
 
 func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
