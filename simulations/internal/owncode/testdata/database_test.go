@@ -46,6 +46,21 @@ func TestFakeIsAtomicAndUnlocks(t *testing.T) {
 	}
 }
 
+func TestFakeCanCommitAfterACrash(t *testing.T) {
+	seen := false
+	locktest.Explore(t, func(run *locktest.Run) {
+		db, missingAtCrash := newDatabase(map[string]int{}), false
+		run.Process(func(ctx context.Context, _ *redis.Client) {
+			locktest.OnCrash(ctx, func() { missingAtCrash = db.rows["x"] == 0 })
+			db.transact(ctx, func(tx *transaction) error { return tx.add(ctx, "x", 1) })
+			locktest.Step(ctx, "a crash can follow a failed commit")
+		})
+		run.Wait()
+		seen = seen || missingAtCrash && db.rows["x"] == 1
+	}, locktest.Faults(2, locktest.Crash, locktest.FailedCall))
+	require.True(t, seen)
+}
+
 // A locks a row for a minute and rolls back. Meanwhile, B can read the row but not write it.
 func TestFakeIsolatesAndRollsBack(t *testing.T) {
 	locktest.Explore(t, func(run *locktest.Run) {
