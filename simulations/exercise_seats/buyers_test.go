@@ -20,8 +20,8 @@ func TestTwoBuyers(t *testing.T) {
 		// it does not tell you whether the seats were booked.
 
 		run.Wait()
-		// TODO 3: replace the next line with an assertion on db.rows: no
-		// more seats are booked than there were. Pass run in place of t.
+		// TODO 3: replace the next line with an assertion: call run.Errorf
+		// if db.rows has more booked seats than there were.
 		_ = db
 	}, locktest.Preemptions(1)) // One interruption per run keeps it quick.
 }
@@ -39,5 +39,5 @@ func TestOneBuyer(t *testing.T) {
 		run.Wait()
 		want := map[string]int{"free": 0, "ann": 2, "bob": 1}
 		require.Equal(run, want, db.rows)
-	}, locktest.MaxPause(time.Second)) // In TestTwoBuyers, this hides the bug.
+	}, locktest.MaxPause(time.Second)) // A longer pause could make book fail.
 }

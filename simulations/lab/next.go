@@ -49,6 +49,10 @@ func (l *Lab) goOn(stage string, check checker) error {
 	switch {
 	case len(stops) == 1:
 		return l.print(courseSummary() + "\n")
+	case stops[0].name == solutionStop:
+		ending, err = v.finishOwnLesson()
+	case stops[0].lesson == ownLesson:
+		ending, err = v.beginOwnLesson()
 	case stops[0].exercise == nil:
 		ending, err = v.beginLesson()
 	case mark.next == "":
@@ -73,17 +77,23 @@ func (l *Lab) previewOwnLesson() error {
 	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To go on there: `%s`", commands.Make("next")))
 }
 
-// printOwnLesson prints the last lesson. The lab does not check its task, so a terminal asks before the solution.
-func (l *Lab) printOwnLesson() error {
+// printOwnTask prints the last lesson up to its task, and returns the rest.
+func (l *Lab) printOwnTask() (solution string, err error) {
 	problem, solution, err := l.guidedLesson(ownLesson, false)
 	if err != nil {
-		return err
+		return "", err
 	}
 	introduction := section.Split(problem, 2)[0]
 	if err := l.print(introduction); err != nil {
-		return err
+		return "", err
 	}
-	if err := l.printSections(problem); err != nil {
+	return solution, l.printSections(problem)
+}
+
+// printOwnLesson prints all of the last lesson, for when no bookmark can lead to its solution. A terminal asks before that.
+func (l *Lab) printOwnLesson() error {
+	solution, err := l.printOwnTask()
+	if err != nil {
 		return err
 	}
 	fmt.Fprintln(l.Out)
@@ -91,6 +101,30 @@ func (l *Lab) printOwnLesson() error {
 		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
 	}
 	return l.printSections(solution)
+}
+
+// beginOwnLesson prints the last lesson up to its task, and leaves the solution to the next visit.
+func (v *visit) beginOwnLesson() (ending string, err error) {
+	if v.unsaved != nil { // the next visit would begin here again
+		return courseSummary(), v.printOwnLesson()
+	}
+	if _, err := v.printOwnTask(); err != nil {
+		return "", err
+	}
+	v.advance()
+	return i18n.Sprintf("When you are done, see the solution: `%s`", v.command()), nil
+}
+
+// finishOwnLesson prints the solution of the last lesson.
+func (v *visit) finishOwnLesson() (ending string, err error) {
+	_, solution, err := v.guidedLesson(ownLesson, true)
+	if err != nil {
+		return "", err
+	}
+	if err := v.printSections(solution); err != nil {
+		return "", err
+	}
+	return v.endLesson(), nil
 }
 
 func (v *visit) saveBookmark() { v.unsaved = bookmark{next: v.stops[0].name}.save(v.Root) }
@@ -113,12 +147,6 @@ func (v *visit) command() string {
 
 // beginLesson prints a lesson up to its question, or all of it if it has no exercise.
 func (v *visit) beginLesson() (ending string, err error) {
-	if v.stops[0].lesson == ownLesson {
-		if err := v.printOwnLesson(); err != nil {
-			return "", err
-		}
-		return v.endLesson(), nil
-	}
 	problem, solution, err := v.guidedLesson(v.stops[0].lesson, false)
 	if err != nil {
 		return "", err

@@ -16,11 +16,11 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-// stop is a place in the course: a lesson, an exercise or the end.
+// stop is a place in the course: a lesson, an exercise, the last lesson's solution or the end.
 type stop struct {
 	name     string             // in the bookmark
 	lesson   string             // that the stop belongs to (see workshop.Exercise.Lesson); "" at the end
-	exercise *workshop.Exercise // nil for a lesson, and at the end
+	exercise *workshop.Exercise // nil for the other stops
 }
 
 const (
@@ -30,6 +30,9 @@ const (
 	jobLesson     = "job"
 	ownLesson     = "own"
 )
+
+// solutionStop follows the task of the last lesson, which the lab does not check.
+const solutionStop = "solution " + ownLesson
 
 // endStop is the name of the last stop.
 const endStop = "complete"
@@ -52,7 +55,7 @@ func course(mark bookmark) []stop {
 		}
 		stops = append(stops, stop{name: exerciseStop(e), lesson: lesson, exercise: &e})
 	}
-	return append(stops, stop{name: "lesson " + ownLesson, lesson: ownLesson}, stop{name: endStop})
+	return append(stops, stop{name: "lesson " + ownLesson, lesson: ownLesson}, stop{name: solutionStop, lesson: ownLesson}, stop{name: endStop})
 }
 
 // exerciseStop returns the name of the stop of an exercise.
@@ -215,7 +218,7 @@ func (b bookmark) namesAPlace() bool {
 
 // hasReachedOwnLesson reports whether no other lesson is left.
 func (b bookmark) hasReachedOwnLesson() bool {
-	return b.next == "lesson "+ownLesson || b.next == endStop || afterFormerEnd[b.next] == ownLesson
+	return b.next == "lesson "+ownLesson || b.next == solutionStop || b.next == endStop || afterFormerEnd[b.next] == ownLesson
 }
 
 // save replaces the file in one step.

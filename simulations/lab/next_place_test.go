@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -23,7 +24,7 @@ func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
 	testlevel.Normal(t)
 	l := newLearner(t, newLab(t))
 	l.solve(1)
-	for _, place := range []string{"lesson 0", "exercise 1", "lesson 3", "lesson own"} {
+	for _, place := range []string{"lesson 0", "exercise 1", "lesson 3", "lesson own", solutionStop} {
 		require.NoError(t, bookmark{next: place}.save(l.Root))
 		for typed := ""; readBookmark(l.Root).next == place; typed += "\n" {
 			require.Less(t, len(typed), 20, place)
@@ -33,9 +34,6 @@ func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
 			require.Equal(t, shown, readBookmark(l.Root).next != place, l.out.String())
 			require.LessOrEqual(t, strings.Count(l.out.String(), "Your lock was copied"), 1)
 			require.False(t, shown && typed == "", "%s has a prompt", place)
-			if strings.Contains(l.out.String(), solutionPrompt) && !strings.Contains(typed, "s") {
-				typed += "s" // the last lesson ends only after its solution
-			}
 		}
 	}
 }
@@ -159,12 +157,41 @@ func TestOwnLessonKeepsThePlace(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	require.Regexp(t, `(?s)locktest.Explore.*make next\n$`, l.jump(ownLesson))
 	require.NoFileExists(t, filepath.Join(l.Root, bookmarkFile))
-	for before, after := range map[string]string{"lesson 4": "lesson 4", "end": "end", "lesson own": endStop, "finished": endStop} {
+	for before, after := range map[string]string{"lesson 4": "lesson 4", "end": "end",
+		"lesson own": solutionStop, solutionStop: solutionStop, "finished": solutionStop, endStop: solutionStop} {
 		require.NoError(t, bookmark{next: before}.save(l.Root))
 		text := l.jump(ownLesson)
 		require.Equal(t, after, readBookmark(l.Root).next)
-		require.Equal(t, after == endStop, strings.Contains(text, "The end of the course"), before)
+		require.Equal(t, after != solutionStop, strings.Contains(text, "tx.take"), before)
 	}
+}
+
+func TestOwnLessonTakesTwoVisits(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		l := newLearner(t, lab)
+		require.NoError(t, bookmark{next: "lesson own"}.save(l.Root))
+		read := func() string {
+			l.useTerminal(strings.Repeat("\n", 30))
+			require.NoError(t, l.goOn("", l.check))
+			require.NotContains(t, l.out.String(), i18n.Text(solutionPrompt))
+			return l.out.String()
+		}
+		task := read()
+		require.Regexp(t, `(?s)func consume.*MaxPause.*go test .*make next\n$`, task)
+		require.NotContains(t, task, "TestTwoBuyers")
+		solution := read()
+		require.Regexp(t, `(?s)TestTwoBuyers.*tx.take.*`+i18n.Text("The end of the course"), solution)
+		require.NotContains(t, solution, "func consume")
+		require.Equal(t, endStop, readBookmark(l.Root).next)
+		require.Empty(t, l.checked)
+
+		l.out.Reset()
+		l.Out, l.pager = l.out, nil
+		stuck := &visit{Lab: l.Lab, unsaved: os.ErrPermission}
+		_, err := stuck.beginOwnLesson()
+		require.NoError(t, err)
+		require.Contains(t, l.out.String(), "tx.take", "without a bookmark, one visit shows both parts")
+	})
 }
 
 func TestLostBookmarkSkipsNoLesson(t *testing.T) {

@@ -135,6 +135,7 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 		require.Equal(t, []int{1, 2, 3, 4, 5, 10, 11, 14, 15, 16}, path)
 		last = l.next(nil)
 		require.Contains(t, last, "locktest.Explore")
+		last = l.next(nil)
 		again := l.next(nil)
 		require.Contains(t, again, summary)
 		require.True(t, strings.HasSuffix(last, again))
@@ -188,11 +189,11 @@ func TestNextWithAnEarlierBookmark(t *testing.T) {
 	stops, _, err := l.findPlace("")
 	require.NoError(t, err)
 	require.Equal(t, "lesson payment", stops[0].name)
-	require.Equal(t, "lesson own", stops[len(stops)-2].name)
+	require.Equal(t, "lesson own", stops[len(stops)-3].name)
 
 	require.NoError(t, bookmark{next: "finished"}.save(l.Root)) // the job was the last lesson
 	require.Contains(t, l.next(nil), "locktest.Explore")
-	require.NotContains(t, l.next(nil), "locktest.Explore")
+	require.Contains(t, l.next(nil), "The end of the course")
 }
 
 func TestNextAfterAReset(t *testing.T) {

@@ -54,7 +54,7 @@ func (s seats) test(t *testing.T, want string) string {
 	require.Contains(t, output, "--- PASS: TestOneBuyer")
 	require.Equal(t, want == "FAIL", err != nil, output)
 	if want == "FAIL" {
-		require.Contains(t, output, `"4" is not less than or equal to "3"`)
+		require.Contains(t, output, "booked 4 seats")
 	}
 	return output
 }
@@ -70,6 +70,11 @@ func TestSeatsFailBeforeTheFixAndPassAfterIt(t *testing.T) {
 	testlevel.Normal(t)
 	readSeats(t, "answer", "answer").test(t, "PASS")
 	failure := readSeats(t, "starter", "answer").test(t, "FAIL")
+
+	// A terminal of 24 rows shows the assertion and the whole run, above go test's three last lines and the prompt.
+	_, below, _ := strings.Cut(failure, "booked 4 seats")
+	below, _, _ = strings.Cut(below, "--- FAIL")
+	require.LessOrEqual(t, strings.Count(below, "\n")+3+1, 24, failure)
 
 	// The lesson shows lines of this failure in their order, without the column of source lines.
 	failure = regexp.MustCompile(`(?m) +\w+\.go:\d+$`).ReplaceAllString(failure, "")
