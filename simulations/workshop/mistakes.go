@@ -39,6 +39,9 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	case f.Cause == cause.SlowUnlock:
 		return i18n.Text("Unlock waits for the watchdog, which still waits for its next renewal. " +
 			"A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done.")
+	case f.Cause == cause.LateCancel:
+		return i18n.Text("A timer must cancel Context when 99 percent of the TTL has passed since the last successful SET or renewal was sent. " +
+			"That moment falls between two renewals, so a check after each renewal comes too late.")
 	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0.")
 	case f.Cause == cause.ReturnsNil:

@@ -73,11 +73,11 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 		return ""
 	}
 	sent, gaveUp := trace.Seconds(own[timedOut].At-sim.DefaultReadTimeout), trace.Seconds(own[timedOut].At)
-	sentence := i18n.Sprintf("The renewal that %s sent at %s hung until %s, and nothing cancelled Context before the lease expired at %s.",
-		holder, sent, gaveUp, expired)
+	sentence := i18n.Sprintf("The row at %s shows %s giving up on a renewal that had hung since %s. "+
+		"Nothing cancelled Context before the lease expired at %s.", gaveUp, holder, sent, expired)
 	if expiry.DoingOf(holder) == trace.Standing { // a holder that must be told is not paused, so one of its commands is pending
-		sentence = i18n.Sprintf("The renewal that %s sent at %s hung until %s, "+
-			"and another was still waiting for its reply when the lease expired at %s.", holder, sent, gaveUp, expired)
+		sentence = i18n.Sprintf("The row at %s shows %s giving up on a renewal that had hung since %s. "+
+			"Another renewal has no row, because it was still waiting for its reply when the lease expired at %s.", gaveUp, holder, sent, expired)
 	}
 	return i18n.Sprintf("%s By default, cancelling a context does not interrupt a command that go-redis has sent, "+
 		"so a separate timer must cancel Context in time.", sentence)

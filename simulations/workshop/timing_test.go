@@ -44,8 +44,19 @@ const (
 var mistimed = []answer{
 	{
 		exercise: 5, name: "a deadline for each renewal", breaks: noFault,
-		edits:  []edit{extendScript, {renewTodo, renewsWithDeadline}, {stopTodo + "\treturn nil\n", "hint 5hint 8"}},
-		advice: "sent at 3.333s hung until 8.333s, and another was still waiting for its reply when the lease expired at 10s. By default",
+		edits: []edit{extendScript, {renewTodo, renewsWithDeadline}, {stopTodo + "\treturn nil\n", "hint 5hint 8"}},
+		advice: "The row at 8.333s shows A giving up on a renewal that had hung since 3.333s. " +
+			"Another renewal has no row, because it was still waiting for its reply when the lease expired at 10s. By default",
+	},
+	{
+		exercise: 5, name: "a check after each renewal", breaks: "the rules of step 3",
+		edits: []edit{
+			extendScript, {renewTodo, renewsWithDeadline}, {stopTodo + "\treturn nil\n", "hint 5hint 8"},
+			{"\t\tcase <-time.After(timeLeft(sent, ttl)):\n\t\t\tw.cancel(ErrLost)\n\t\t\treturn\n", ""},
+			{"if err == nil && n == 0 {", "if err == nil && n == 0 || timeLeft(sent, ttl) <= 0 {"},
+		},
+		story:  "before the lease expired at 6.666s, got a cancellation only at 6.667s, when the lease had already expired",
+		advice: "a check after each renewal comes too late",
 	},
 }
 
@@ -101,7 +112,8 @@ func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 		{At: 8 * s, Kind: trace.Lost, Actor: "A", Owner: "A", Ends: 10 * s, Command: renewal},
 		{At: 10 * s, Kind: trace.LeaseEnded, Conflict: trace.Conflict{Kind: trace.LossNotReported, Process: "A"}},
 	}
-	require.Contains(t, mistakeIn(run), "sent at 3s hung until 8s, and nothing cancelled Context before the lease expired at 10s. By default")
+	require.Contains(t, mistakeIn(run), "The row at 8s shows A giving up on a renewal that had hung since 3s. "+
+		"Nothing cancelled Context before the lease expired at 10s. By default")
 	requireSilence(t, run, map[string]func(trace.Trace){
 		"no renewal":          func(r trace.Trace) { r[2] = r[1] },
 		"an immediate error":  func(r trace.Trace) { r[2].Command.Reply = trace.Reply{} },
@@ -114,7 +126,7 @@ func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 		},
 	})
 	run[3].Doing = []trace.Doing{trace.Standing}
-	require.Contains(t, mistakeIn(run), "another was still waiting for its reply")
+	require.Contains(t, mistakeIn(run), "Another renewal has no row, because it was still waiting")
 	run[1].Kind, run[2].Kind = trace.ReplyDelayed, trace.ReplyArrived
 	require.Contains(t, mistakeIn(run), "command at 0s, and not when the reply arrived at 8s")
 }

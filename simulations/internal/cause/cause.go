@@ -87,6 +87,7 @@ const (
 	Busy             Cause = "busy"               // a call has returned ErrBusy, and the rule expects another result
 	Reentrant        Cause = "reentrant"          // the holder has acquired the lock again
 	SlowUnlock       Cause = "slow-unlock"        // Unlock waits for the next renewal
+	LateCancel       Cause = "late-cancel"        // renewals fail at once, and Context outlasts the lease
 	Polls            Cause = "polls"              // a waiter sends too many commands
 	SendsDuration    Cause = "sends-duration"     // an argument of a command is a time.Duration
 	ScriptReturnsNil Cause = "script-returns-nil" // a call has returned redis.Nil, which was the reply of a script
