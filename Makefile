@@ -72,19 +72,21 @@ $(foreach a-verb,exercise hint watch compare reset,$(addprefix $(a-verb),1 2 3 4
 lab:
 	@$(build-lab)
 
+in-chinese = $(filter zh% zH% Zh% ZH%,$(call setting-of,LAB_LANG,lab_lang))
+
 help help-more:
-	@cat simulations/commands/help/$@$(if $(filter zh% zH% Zh% ZH%,$(call setting-of,LAB_LANG,lab_lang)),.zh-CN).txt
+	@cat simulations/commands/help/$@$(if $(in-chinese),.zh-CN).txt
 
 # Exercises are left out, because a reader's solution may not compile yet.
 PACKAGES = $(shell go list -e ./... | grep -v /exercise)
 test:
-	@echo 'Running the quick tests: about a minute, once they are built ...'
+	@echo '$(if $(in-chinese),正在运行快速测试，编译完成后大约需要一分钟……,Running the quick tests. They take about a minute after the first build ...)'
 	@$(COMPILE) -test $(PACKAGES)
 	@go test -short -vet=off $(PACKAGES)
 
 course-packages = $(wildcard ./stage[1-5]_*) ./simulations
 test-stages:
-	@echo 'Testing the five stages and the races ...'
+	@echo '$(if $(in-chinese),正在测试五个阶段和故障场景……,Testing the five stages and the races ...)'
 	@$(COMPILE) -test $(course-packages)
 	@go test -vet=off $(course-packages)
 

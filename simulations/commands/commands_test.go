@@ -21,7 +21,7 @@ func TestHelpFitsTheScreen(t *testing.T) {
 	for line := range strings.Lines(strings.Join(texts, "\n")) {
 		require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 80, line)
 	}
-	require.LessOrEqual(t, strings.Count(makeHelp("help", false), "\n"), 12, "the course needs a dozen commands")
+	require.LessOrEqual(t, strings.Count(makeHelp("help", false), "\n"), 13, "the course needs about a dozen commands")
 }
 
 func TestEachCommandIsInOneHelp(t *testing.T) {

@@ -102,7 +102,7 @@ var table = []Command{
 		Group: races, Name: "report", Target: "report", Args: []Arg{"STAGE", "SCHEDULE"},
 		Source:   Clone,
 		Busy:     i18n.Mark("running every race on every lock"),
-		Examples: []Example{{Help: i18n.Mark("write all runs to a web page")}},
+		Examples: []Example{{Help: i18n.Mark("write all runs to a web page"), inCourse: true}},
 	}, {
 		Group: races, Target: "peers", Args: []Arg{"RACE", "SAVE"},
 		Examples: []Example{{

@@ -156,6 +156,14 @@ func TestHelpNeedsNoBuild(t *testing.T) {
 	}
 }
 
+func TestOpeningLineOfTheTestsHasTheLanguage(t *testing.T) {
+	for _, goal := range []string{"test", "test-stages"} {
+		const opening = `(?m)^echo '`
+		require.Regexp(t, opening+"正在", typeLine(t, "LAB_LANG=zh make -n PACKAGES=x "+goal).output, goal)
+		require.Regexp(t, opening+"[A-Z]", typeLine(t, "make -n PACKAGES=x "+goal).output, goal)
+	}
+}
+
 // make prints its recipes with -n, so they must contain no value, however its name is spelt.
 func TestRecipesContainNoValues(t *testing.T) {
 	for _, name := range []string{"REDIS_URL", "redis_url", "redis-url", "Redis-URL", "redisurl", "redis.url", "my-own-password", "my.own-password"} {
