@@ -69,6 +69,52 @@ func TestEveryPublicPackageIsForImportOrMachinery(t *testing.T) {
 	}
 }
 
+// layersInMap returns the row of each package in the table of layers, by its folder.
+func layersInMap(t *testing.T) map[string]int {
+	_, section, _ := strings.Cut(readDocument(t, "simulations/README.md"), "## The layers")
+	section, _, _ = strings.Cut(section, "\n## ")
+	layers := map[string]int{}
+	for row, line := range strings.Split(section, "\n|")[3:] {
+		cells := strings.Split(line, "|")
+		for _, folder := range links(cells[1]) {
+			layers[folder] = row
+		}
+		for name := range strings.FieldsSeq(strings.ReplaceAll(cells[2], ",", "")) {
+			layers["internal/"+name] = row
+		}
+	}
+	layers[""] = layers["explorer"] // the races
+	return layers
+}
+
+func TestImportsFollowTheMap(t *testing.T) {
+	const prefix = "redislocklab/simulations"
+	layers := layersInMap(t)
+	layerOf := func(importPath string) int {
+		folder := strings.TrimPrefix(strings.TrimPrefix(importPath, prefix), "/")
+		if _, listed := layers[folder]; !listed {
+			folder = path.Dir(folder)
+		}
+		require.Contains(t, layers, folder, "simulations/README.md has no layer for %s", importPath)
+		return layers[folder]
+	}
+	output, err := exec.Command("go", "list", "-e", "-f", `{{.ImportPath}} {{join .Imports " "}}`, "../...").Output()
+	require.NoError(t, err)
+	for line := range strings.Lines(string(output)) {
+		names := strings.Fields(line)
+		if strings.Contains(names[0], "/exercise") {
+			continue
+		}
+		own := layerOf(names[0])
+		for _, imported := range names[1:] {
+			isException := names[0] == prefix+"/markdown" && imported == prefix+"/verdict"
+			if strings.HasPrefix(imported, prefix) && !isException {
+				require.GreaterOrEqual(t, layerOf(imported), own, "%s imports %s from a higher layer", names[0], imported)
+			}
+		}
+	}
+}
+
 // links returns the targets of the links in a text.
 func links(text string) (targets []string) {
 	for _, link := range linkTarget.FindAllStringSubmatch(text, -1) {
