@@ -14,7 +14,7 @@ import (
 // Text without markers is never checked again, so a document must not lose them.
 func TestDocumentsHaveTheirBlocks(t *testing.T) {
 	want := map[string]string{
-		"README.md":                           "side-by-side stage-comparison stage-verdicts article2-comparison",
+		"README.md":                           "side-by-side code stage-comparison stage-verdicts article2-comparison",
 		"simulations/docs/articles.md":        "article-verdicts",
 		"simulations/docs/beyond.md":          "race sql sql beyond-verdicts diff",
 		"simulations/docs/choosing-a-lock.md": "code code code code code code code sql code shop-table",

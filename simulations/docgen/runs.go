@@ -68,7 +68,7 @@ func (g *Generator) sideBySide(args []string) (text string, err error) {
 		}
 		text += image
 	}
-	return text, nil
+	return "<p>\n" + text + "</p>\n", nil // without a paragraph, the next text would touch the pictures
 }
 
 // image returns HTML for a picture of a run, and notes the text of its two files: one for light and one for
