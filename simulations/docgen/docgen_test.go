@@ -30,7 +30,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/shop/job.md":             "code starter-run code",
 		"simulations/shop/payment.md":         "code starter-run code sql sql",
 		"stage1_setnx/README.md":              "code code race code race",
-		"stage2_owner_token/README.md":        "code race code code race",
+		"stage2_owner_token/README.md":        "code race code race code",
 		"stage3_lua/README.md":                "code race code code race",
 		"stage4_blocking/README.md":           "code code race code code race race",
 		"stage5_renewal/README.md":            "code race code code race code code code race",
