@@ -46,7 +46,7 @@ func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	}
 	defer func() { err = errors.Join(err, lock.Release(releasing)) }()
 
-	// Obtain does not say when the lease ends, so ask Redis.
+	// Obtain does not say when the lease expires, so ask Redis.
 	asked := time.Now()
 	left, err := lock.TTL(ctx)
 	if err != nil {
@@ -161,7 +161,7 @@ func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 }
 
 // acquire lets ctx cancel the call of lock, but not the lock itself,
-// which ends with the context that has acquired it.
+// which lasts only as long as the context that acquired it.
 func acquire(ctx context.Context, key string,
 	lock func(context.Context, string) (context.Context, context.CancelFunc, error),
 ) (context.Context, context.CancelFunc, error) {

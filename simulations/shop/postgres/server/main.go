@@ -100,7 +100,7 @@ func sell(ctx context.Context, db *sql.DB, event, buyer int64) (int, error) {
 	if !inStock {
 		return http.StatusConflict, nil // the rollback removes the ticket
 	}
-	if !detach() { // ctx has ended already
+	if !detach() { // ctx is already cancelled
 		return 0, ctx.Err()
 	}
 	return http.StatusCreated, tx.Commit()
