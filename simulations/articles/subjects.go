@@ -9,12 +9,12 @@
 //
 // # What the articles leave out
 //
-// In all three, a lost reply leaves a key that blocks every process until its lease ends, and a holder
+// In all three, a lost reply leaves a key that blocks every process until its lease expires, and a holder
 // that is paused or cut off can still write, because it does not know that it has lost the lock.
 //
-// Article 1: two processes can work as soon as the lease ends, before any DEL. The value identifies a
+// Article 1: two processes can work as soon as the lease expires, before any DEL. The value identifies a
 // thread, so if that thread acquires the lock again after its lease, its first release deletes the new
-// lock. The release ignores the reply, so the holder does not learn that its lease had ended.
+// lock. The release ignores the reply, so the holder does not learn that its lease expired.
 //
 // Article 2: even after a correct comparison, the owner can change before the DEL of method 1. One SET
 // with NX and EX is atomic without a script. Redis does not undo a script that fails halfway.
@@ -33,9 +33,9 @@
 //	(cd simulations/articles/java && mvn compile dependency:copy-dependencies)
 //	make judge JAVA_LOCK=articles.Owner JAVA_CP='.build/articles/classes:.build/articles/dependency/*'
 //
-// They get the same verdicts as the locks in Go, except in the race resent: Jedis does not resend, so its
-// locks hold. Spring sends EX before NX, and article 3 creates its own client, so it does not check the
-// client's type.
+// They get the same verdicts as the Go ports, except in the race resent. All eight ports fail it, but the
+// five Jedis locks pass because Jedis does not resend commands. Spring sends EX before NX, and article 3
+// creates its own client, so it does not check the client's type.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package articles

@@ -56,14 +56,17 @@ func (g *Generator) beyondVerdicts([]string) (string, error) {
 	return markdownTable(g.verdicts(verdict.Verdict.Word, beyond.Scenarios(), beyond.Subjects()[:2], whatColumn)), nil
 }
 
-// articleVerdicts is a table of the races in which at least one lock of the articles holds.
+// articleVerdicts is a table of the races in which at least one lock of the articles passes, and of wait-budget,
+// which shows block-budget's bug.
 func (g *Generator) articleVerdicts([]string) (string, error) {
 	all := g.verdicts(symbol, simulations.Scenarios(), articles.Subjects())
 	head := all[0]
 	for i, name := range head[1:] {
 		head[i+1] = "`" + name + "`"
 	}
-	rows := slices.DeleteFunc(all[1:], func(row []string) bool { return !slices.Contains(row, holds) })
+	rows := slices.DeleteFunc(all[1:], func(row []string) bool {
+		return !slices.Contains(row, holds) && row[0] != "wait-budget"
+	})
 	return markdownTable(append([][]string{head}, rows...)), nil
 }
 

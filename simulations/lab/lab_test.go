@@ -137,6 +137,12 @@ func TestRaceListsAllRacesAndLocks(t *testing.T) {
 	}
 }
 
+// Both waiters of article 3 fail wait-budget, but only block-budget promises a timeout.
+func TestRaceSaysThatBlockForeverHasNoTimeout(t *testing.T) {
+	require.Contains(t, newLab(t).run(exitStatus(1), "race", "wait-budget", "block-forever"), "no timeout by design")
+	require.NotContains(t, newLab(t).run(exitStatus(1), "race", "wait-budget", "block-budget"), "no timeout by design")
+}
+
 func TestMatrix(t *testing.T) {
 	require.Regexp(t, `(?m)^gc-pause +BROKEN +BROKEN +holds +holds +holds +holds +holds +holds$`, newLab(t).run(nil, "matrix"))
 	require.Regexp(t, `(?m)^crash-before-expire +BROKEN$`, newLab(t).run(nil, "matrix", "setnx-expire"))

@@ -44,6 +44,10 @@ func (l *Lab) race(args arguments) error {
 	if run.Verdict != verdict.Broken {
 		return l.print(text)
 	}
+	if scenario.Name == "wait-budget" && subject.Name == "article3/block-forever" {
+		text += "\n" + paragraphs(i18n.Text("The article's lock has no timeout by design. "+
+			"This race gives B one through its context, which the lock ignores."))
+	}
 	if err := l.print(text + breaksWithError()); err != nil {
 		return err
 	}

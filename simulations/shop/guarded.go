@@ -9,7 +9,7 @@ import (
 )
 
 // SellWithConditionalUpdate lets the database check and change the stock in
-// one step. It needs no lock, and no pause or failed commit makes it wrong.
+// one step. Even without a lock, it survives pauses and failed commits.
 func SellWithConditionalUpdate(
 	ctx context.Context, db GuardedDB, order Order,
 ) error {

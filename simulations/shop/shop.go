@@ -21,9 +21,9 @@ var (
 	ErrHasTicket = errors.New("shop: the buyer has a ticket already")
 )
 
-// Sell sells a ticket if one is left. It is only correct while no other
-// process sells: the transaction makes the two writes atomic, but another
-// process can read the same stock.
+// Sell sells a ticket if one is left. It is correct only if no other
+// process is selling: the transaction makes the two writes atomic, but two
+// processes can still read the same stock.
 func Sell(ctx context.Context, db DB, order Order) error {
 	return Transact(ctx, db, func(tx Tx) error {
 		stock, err := tx.Stock(ctx)

@@ -12,10 +12,10 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// consume leaves m in its queue, to be delivered again, unless it is done.
+// consume acknowledges m once it is handled. Otherwise, m is redelivered.
 func consume(ctx context.Context, client *redis.Client, m *message) error {
 	err := renewal.WithLock(ctx, client, m.ID, 10*time.Second, 0, m.Handle)
-	if err != nil { // also ErrNotAcquired: the holder can still crash
+	if err != nil { // even ErrNotAcquired, since the holder may crash
 		return err
 	}
 	return m.Ack(ctx)

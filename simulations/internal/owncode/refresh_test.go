@@ -11,7 +11,7 @@ import (
 	"redislocklab/simulations/locktest"
 )
 
-// refresh spends a single-use token at most once.
+// refresh spends an OAuth refresh token at most once.
 func refresh(ctx context.Context, s *session, token string) error {
 	if err := s.Claim(ctx, token); err != nil { // only one claim succeeds
 		return err

@@ -13,7 +13,7 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// withBoth calls work with the locks of two different accounts.
+// withBoth locks two different accounts and then calls work.
 func withBoth(
 	ctx context.Context, client *redis.Client, from, to string,
 	work func(context.Context) error,
