@@ -21,11 +21,10 @@ func Usage(program string) string {
 }
 
 const (
-	allArguments = `simulations/docs/commands.md has all arguments. "" stands for the default value. An argument can also be ` +
+	allArguments = `simulations/docs/commands.md lists all arguments. "" stands for the default value. An argument can also be ` +
 		`given by its name: locklab judge ./lock FORMAT=json`
-	exitStatus = "Exit status: 0; 1 after an error, or if race, explore, judge or exercise finds that a lock breaks; " +
-		"2 if a lock cannot be judged; 130 after Ctrl-C. Of a game: 0 if the lock breaks, 3 if all processes are done, " +
-		"4 if none can move, 5 after too many moves, 6 if the player leaves."
+	exitStatus = "The exit status is 0 on success; 1 after an error, or if race, explore, judge or exercise finds that a lock " +
+		"breaks; 2 if a lock cannot be judged; and 130 after Ctrl-C. A game exits with 0 if the lock breaks, 3 if all processes finish, 4 if none can move, 5 after too many moves, and 6 if the player quits."
 )
 
 // makeHelp returns the text of the target "help", with the commands of the course, or of "help-more", with the others. make

@@ -23,7 +23,7 @@ var folder = regexp.MustCompile(`^((\.\.?|~)([/\\]|$)|/|[A-Za-z]:[/\\])`)
 // address matches the address of a server. It may contain a password, so no error may quote it.
 var address = regexp.MustCompile(`://|^[^/\\]*:[^/\\]*@`)
 
-const errAddress = i18n.Error("the address of a server needs its name, without spaces: REDIS_URL=redis://HOST:PORT")
+const errAddress = i18n.Error("write a server's address as a variable, without spaces: REDIS_URL=redis://HOST:PORT")
 
 // Parse returns the command that words name, and the values of its arguments. The words are those after the name of the
 // lab's program, or after make: "replay", "LOCK=../lock", "SCHEDULE=AAAtBA" is the same as "replay-lock", "../lock", "AAAtBA".
@@ -32,7 +32,7 @@ func Parse(words []string) (Command, []string, error) {
 	words = respell(words)
 	at := slices.IndexFunc(words, func(word string) bool { return variable(word) == "" })
 	if at < 0 {
-		return Command{}, nil, i18n.Errorf("%w: only variables are given", ErrUnknown)
+		return Command{}, nil, i18n.Errorf("%w: only variables were given", ErrUnknown)
 	}
 	name, given := words[at], slices.Concat(words[:at], words[at+1:])
 	if address.MatchString(name) {
@@ -84,13 +84,13 @@ func (c Command) Arguments(given []string) ([]string, error) {
 		case i < 0 && name != "":
 			return nil, c.noArgument(name)
 		case name == "JAVA_CP": // joinJava has found no class
-			return nil, i18n.Errorf("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
+			return nil, i18n.Errorf("JAVA_LOCK is missing: set it to the adapter's class name, such as com.shop.LabAdapter")
 		case address.MatchString(value) && !isProgram:
 			return nil, errAddress
 		case i < 0:
-			return nil, i18n.Errorf("%s has at most %d arguments: %s", c.Name, len(c.Args), c.arguments())
+			return nil, i18n.Errorf("%s takes at most %d arguments: %s", c.Name, len(c.Args), c.arguments())
 		case isSet[i]:
-			return nil, i18n.Errorf("%s has two values for %s", c.Name, c.argument(i))
+			return nil, i18n.Errorf("%s was given two values for %s", c.Name, c.argument(i))
 		}
 		values[i], isSet[i] = value, true
 	}
@@ -112,11 +112,11 @@ func (c Command) noArgument(name string) error {
 	right := spelling.Nearest(name, append(variablesOf(c, forLock), settings...))
 	switch {
 	case right != "" && right != name && !slices.Contains(variablesOf(table...), name):
-		return i18n.Errorf("there is no variable %s; the nearest name is %s", name, right)
+		return i18n.Errorf("there is no variable %s; the closest match is %s", name, right)
 	case len(c.Args) == 0:
 		return i18n.Errorf("%s has no argument %s", c.Name, name)
 	}
-	return i18n.Errorf("%s has no argument %s; its arguments: %s", c.Name, name, c.arguments())
+	return i18n.Errorf("%s has no argument %s; its arguments are %s", c.Name, name, c.arguments())
 }
 
 // settings are the environment variables that the lab reads.

@@ -102,7 +102,7 @@ func TestArgumentsByPlaceOrName(t *testing.T) {
 	for given, want := range map[string]string{
 		"":                  "judge needs more arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP",
 		"lock COLOUR=red":   "judge has no argument COLOUR; its arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS",
-		"1 2 3 4 5 6 7 8 9": "judge has at most 8 arguments",
+		"1 2 3 4 5 6 7 8 9": "judge takes at most 8 arguments",
 		"lock LOCK=other":   "LOCK",
 		"lock 2 ACTORS=2":   "ACTORS",
 	} {
@@ -180,7 +180,7 @@ func TestNearMissesNameTheVariable(t *testing.T) {
 	check := func(t *testing.T, name string, words []string) {
 		for _, mistake := range mistakes(name) {
 			_, _, err := Parse(append(words, mistake+"=1"))
-			require.EqualError(t, err, "there is no variable "+mistake+"; the nearest name is "+name)
+			require.EqualError(t, err, "there is no variable "+mistake+"; the closest match is "+name)
 		}
 	}
 	forEachVariable(t, func(t *testing.T, name string, _ Command, words []string) { check(t, name, words) })

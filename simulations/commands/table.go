@@ -26,7 +26,7 @@ var table = []Command{
 	}, {
 		Group: lessons, Name: "lesson", Target: "stage%", Args: []Arg{inTarget, "SHOW"}, Required: 1, Endless: true,
 		Source: AnySource,
-		Busy:   i18n.Mark("running the races of the lesson"),
+		Busy:   i18n.Mark("running the lesson's races"),
 		Examples: []Example{
 			{Args: []string{"0"}, Help: i18n.Mark("see why a lock is needed"), inCourse: true},
 			{Args: []string{"1"}, Help: i18n.Mark("read the first of five lessons"), inCourse: true},
@@ -96,7 +96,7 @@ var table = []Command{
 	}, {
 		Group: races, Name: "beyond", Target: "beyond",
 		Source:   AnySource,
-		Busy:     i18n.Mark("running the races of the page"),
+		Busy:     i18n.Mark("running the page's races"),
 		Examples: []Example{{Help: i18n.Mark("show locks beyond stage 5")}},
 	}, {
 		Group: races, Name: "report", Target: "report", Args: []Arg{"STAGE", "SCHEDULE"},
@@ -145,7 +145,7 @@ var table = []Command{
 		Group: yourLock, Name: "report-lock", Target: "report", Args: []Arg{theirs, "ACTORS", "EXPIRIES", "FAULTS", "PROMISES"}, Required: 1, Endless: true,
 		Source:   Clone,
 		Busy:     i18n.Mark("building and testing the lock"),
-		Examples: []Example{{Args: []string{"../my-project/lock"}, Note: i18n.Mark("show the races of your own lock in a web page")}},
+		Examples: []Example{{Args: []string{"../my-project/lock"}, Note: i18n.Mark("show your own lock's races in a web page")}},
 	},
 
 	{

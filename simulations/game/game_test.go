@@ -72,7 +72,7 @@ func TestEveryLevelIsWonWithItsPar(t *testing.T) {
 			all := explorer.Explore(t, lock, bounds)
 			require.Equal(t, verdict.Holds, all.Verdict, "%s: the game says that it cannot be won", lock.Name)
 			require.Equal(t, all.Schedules, win.Schedules, "%s: all schedules were tried", lock.Name)
-			require.Contains(t, g.screen(g.current), "cannot be won", lock.Name)
+			require.Contains(t, g.screen(g.current), "can't win this one", lock.Name)
 			firstCommand = []string{"p"}
 			g.current.goal = g.nextWinnable(g.current)
 		}

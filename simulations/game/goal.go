@@ -93,7 +93,9 @@ func (g *Game) par(s state) int {
 	return 0
 }
 
-func gameOver() string { return i18n.Text("This run has ended. u undoes a move, r restarts.") + "\n" }
+func gameOver() string {
+	return i18n.Text("This run is over. Type u to undo a move, or r to restart.") + "\n"
+}
 
 // hint returns the next hint. Each one since the last move says more: the promise that can break, then the
 // process that moves next, then the move.
@@ -133,7 +135,7 @@ func (g *Game) hintToUndo(s state) string {
 	for g.shortestWin(s.back(n)).Verdict == verdict.Holds {
 		n++
 	}
-	return i18n.Sprintf("This cannot be won from here. Undo %s: %s", countMoves(n), strings.Repeat("u", n)) + "\n"
+	return i18n.Sprintf("You can't win from here. Undo %s: %s", countMoves(n), strings.Repeat("u", n)) + "\n"
 }
 
 // noWin says why no win is known for the goal of a state, and which other promise can be broken.
@@ -142,7 +144,7 @@ func (g *Game) noWin(s state) string {
 	if search.Verdict != verdict.Holds {
 		return i18n.Text("There are too many schedules to try them all, so a win may be impossible.") + "\n"
 	}
-	text := i18n.Sprintf("This cannot be won: the search tried %s schedules (%s), and none of them wins.",
+	text := i18n.Sprintf("You can't win this one: the search tried %s schedules (%s), and none of them wins.",
 		drawing.Thousands(search.Schedules), g.bounds(s))
 	if next := g.nextWinnable(s); next != s.goal {
 		text += i18n.Sprintf(" Type p to break another promise: %s.", g.goals(s.level)[next][0])

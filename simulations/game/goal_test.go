@@ -27,7 +27,7 @@ func TestLevelBeginsWithAPromiseThatCanBeBroken(t *testing.T) {
 		out = strings.Join(strings.Fields(out), " ")
 		require.Contains(t, out, test.goal)
 		require.Equal(t, test.bounds.Check == nil, keepsItsOwn.MatchString(out))
-		require.Equal(t, test.bounds.Check != nil, strings.Contains(out, "cannot be won"))
+		require.Equal(t, test.bounds.Check != nil, strings.Contains(out, "can't win this one"))
 	}
 	g := newGame(t, 1)
 	_, out := play(g, "n")

@@ -47,7 +47,7 @@ func (g *Game) handleCommand(line string) (answer string, quit bool) {
 	g.hints = 0
 	switch line {
 	case "":
-		return i18n.Text("Type the letter of a move, then Enter.") + "\n", false
+		return i18n.Text("Type a move's letter and press Enter.") + "\n", false
 	case "q", "quit", "exit":
 		return "", true
 	case "?", "help":
@@ -93,7 +93,7 @@ func (g *Game) move(line string) string {
 	}
 	steps, err := explorer.ParseSchedule(moves)
 	if err != nil {
-		return i18n.Sprintf("%.20q is not a move. Type the letter of a move, then Enter.", line) + "\n"
+		return i18n.Sprintf("%.20q is not a move. Type a move's letter and press Enter.", line) + "\n"
 	}
 	for _, step := range steps {
 		switch pos := g.replay(g.current); {

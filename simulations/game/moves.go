@@ -61,7 +61,7 @@ func Describe(step string, events trace.Trace, takes time.Duration) string {
 	for _, e := range events {
 		switch {
 		case step == tick && e.Kind == trace.LeaseEnded:
-			return i18n.Text("the lease ends")
+			return i18n.Text("the lease expires")
 		case step == tick || e.Actor != step[:1]:
 		case e.Kind == trace.Carried || e.Kind == trace.Sent:
 			return e.Actor + ": " + drawing.WithKey(e)
@@ -74,7 +74,7 @@ func Describe(step string, events trace.Trace, takes time.Duration) string {
 	if step == tick {
 		return i18n.Sprintf("time passes: %s", trace.Seconds(takes))
 	}
-	return i18n.Sprintf("%s: continue, and send nothing", step[:1])
+	return i18n.Sprintf("%s: continue without sending anything", step[:1])
 }
 
 // whyBlocked returns why a process has no step.
@@ -83,11 +83,11 @@ func whyBlocked(a world.ProcessView) string {
 	case a.Dead:
 		return i18n.Text("it has crashed")
 	case a.Stopped:
-		return i18n.Text("it is paused until another move has been made")
+		return i18n.Text("it is paused until you make another move")
 	case a.Waits:
-		return i18n.Text("it waits for the lock")
+		return i18n.Text("it is waiting for the lock")
 	case a.Calls:
-		return i18n.Text("it waits")
+		return i18n.Text("it is waiting")
 	}
 	return i18n.Text("it has finished")
 }
@@ -96,7 +96,7 @@ func whyBlocked(a world.ProcessView) string {
 func whyNoTick(pos position) string {
 	switch {
 	case pos.World.Owner == nil:
-		return i18n.Text("no process holds the lock, so no lease can end")
+		return i18n.Text("no process holds the lock, so no lease can expire")
 	case pos.World.LeaseEnd == 0:
 		return i18n.Text("the lock has no TTL, so it never expires")
 	}
@@ -106,7 +106,7 @@ func whyNoTick(pos position) string {
 
 // whyNoFault returns why no fault is possible.
 func whyNoFault(pos position) string {
-	return i18n.Count(pos.Faults, i18n.Mark("no process can take a step with one"),
+	return i18n.Count(pos.Faults, i18n.Mark("no process can take a step with a fault"),
 		i18n.Mark("the only one has been used"), i18n.Mark("all %d have been used"))
 }
 
@@ -128,7 +128,7 @@ func (g *Game) listFaults(s state) string {
 	if text == "" {
 		return i18n.Text("No fault is possible now.") + "\n"
 	}
-	return i18n.Text("A fault happens at a move. Type both letters:") + "\n\n" + text
+	return i18n.Text("A fault is part of a move, so type both letters:") + "\n\n" + text
 }
 
 func countMoves(n int) string {

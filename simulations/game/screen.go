@@ -62,7 +62,7 @@ func (g *Game) header(s state) string {
 func (g *Game) describeGoal(s state) string {
 	goal := g.goals(s.level)[s.goal]
 	if len(goal) > 1 {
-		return i18n.Sprintf("Break one of %s; ? explains them.", list(g.goalNames(s), i18n.TextIn("one of", " or ")))
+		return i18n.Sprintf("Break one of %s. Type ? to see what they mean.", list(g.goalNames(s), i18n.TextIn("one of", " or ")))
 	}
 	return i18n.Sprintf("Break %s: %s", goal[0], goal[0].Meaning())
 }
@@ -71,12 +71,12 @@ func (g *Game) describeGoal(s state) string {
 func (g *Game) introduction(s state) string {
 	goal, processes := g.goals(s.level)[s.goal], list(g.replay(s).processes(), i18n.TextIn("names", " and "))
 	if len(goal) > 1 {
-		return i18n.Sprintf("The processes %s use this lock. You choose which of them takes the next step, and you win "+
-			"when the lock breaks one of %s; ? explains them. Type the letter of a move, then Enter.",
+		return i18n.Sprintf("Processes %s share this lock, and you choose which one takes the next step. "+
+			"You win when the lock breaks one of %s (type ? to see what they mean). Type a move's letter and press Enter.",
 			processes, list(g.goalNames(s), i18n.TextIn("one of", " or ")))
 	}
-	return i18n.Sprintf("The processes %s use this lock. You choose which of them takes the next step, and you win "+
-		"when the lock breaks %s: %s Type the letter of a move, then Enter.", processes, goal[0], goal[0].Meaning())
+	return i18n.Sprintf("Processes %s share this lock, and you choose which one takes the next step. "+
+		"You win when the lock breaks %s: %s Type a move's letter and press Enter.", processes, goal[0], goal[0].Meaning())
 }
 
 // outcome says how the game has ended.
@@ -84,20 +84,20 @@ func (g *Game) outcome(s state) string {
 	pos := g.replay(s)
 	switch pos.end() {
 	case AllDone:
-		return i18n.Text("All processes have finished, and no promise was broken. u undoes a move.") + "\n"
+		return i18n.Text("All processes finished without breaking a promise. Type u to undo a move.") + "\n"
 	case Stuck:
-		return i18n.Text("No process can move, and no promise was broken. u undoes a move.") + "\n"
+		return i18n.Text("No process can move, and no promise was broken. Type u to undo a move.") + "\n"
 	case TooLong:
-		return i18n.Sprintf("The run ends after %s, and no promise was broken. u undoes a move.", countMoves(pos.moves)) + "\n"
+		return i18n.Sprintf("The run stops after %s with no promise broken. Type u to undo a move.", countMoves(pos.moves)) + "\n"
 	case NotJudged:
 		return pos.Report.String()
 	}
-	text := i18n.Sprintf("You have won in %s.", countMoves(pos.moves))
+	text := i18n.Sprintf("You won in %s.", countMoves(pos.moves))
 	if par := g.par(s); 0 < par && par < pos.moves {
-		text = i18n.Sprintf("You have won in %s; %d are enough.", countMoves(pos.moves), par)
+		text = i18n.Sprintf("You won in %s, but it can be done in %d.", countMoves(pos.moves), par)
 	}
 	if s.level+1 < len(g.Levels) {
-		text += i18n.Text(" n starts the next lock.")
+		text += i18n.Text(" Type n for the next lock.")
 	}
 	return wrap(pos.Violation.String()) + i18n.Lookup(string(verdict.Broken)) + "  " + text + "\n\n" + g.describeReplay(s)
 }
@@ -123,9 +123,9 @@ func (g *Game) help(s state) string {
 	bounds := g.bounds(s)
 	text := indent(strings.Join([]string{
 		i18n.Text("a    A takes its next step; aab makes three moves"),
-		i18n.Text("ac   a step of A with a fault: it crashes; f lists the faults"),
-		i18n.Text("t    time passes until a lease ends, or until a process can take a step"),
-		i18n.Text("uuu  undoes three moves, also after the end"),
+		i18n.Text("ac   A takes a step with a fault, here a crash; f lists the faults"),
+		i18n.Text("t    time passes until a lease expires or a process can take a step"),
+		i18n.Text("uuu  undoes three moves, even after the run is over"),
 		i18n.Text("par  the smallest number of moves that wins"),
 	}, "\n")) + "\n\n"
 	text += wrap(i18n.Sprintf("This game allows %s. For more, start it with EXPIRIES=2, FAULTS=2 or ACTORS=3.", bounds)) + "\n"

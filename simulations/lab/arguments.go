@@ -49,7 +49,7 @@ func nameArguments(c commands.Command, values []string) (a arguments) {
 // parseExploration reads a lock of the lab and the bounds of an exploration. Missing bounds have their defaults.
 func parseExploration(args arguments) (locks.Subject, explorer.Bounds, error) {
 	if args.stage == "" {
-		return locks.Subject{}, explorer.Bounds{}, i18n.Errorf("STAGE is missing: STAGE=2 is stage 2")
+		return locks.Subject{}, explorer.Bounds{}, i18n.Errorf("STAGE is missing: for example, STAGE=2 selects stage 2")
 	}
 	subject, err := simulations.FindSubject(args.stage, subjects())
 	bounds, noBounds := parseBounds(args.actors, args.expiries, args.faults)
@@ -71,7 +71,7 @@ func parseBounds(actors, expiries, faults string) (explorer.Bounds, error) {
 func parseNumber(variable, value string, byDefault, least, most int) (int, error) {
 	n, err := strconv.Atoi(cmp.Or(value, strconv.Itoa(byDefault)))
 	if err != nil || n < least || n > most {
-		return 0, i18n.Errorf("%s=%s: it must be a number from %d to %d", variable, value, least, most)
+		return 0, i18n.Errorf("%s=%s: the value must be a number from %d to %d", variable, value, least, most)
 	}
 	return n, nil
 }
@@ -91,7 +91,7 @@ func parsePromises(text string) (promises []judge.Invariant, err error) {
 // number of its interleavings.
 func parseLock(args arguments) (lock userlock.Lock, err error) {
 	if args.lock == "" && os.Getenv("JAVA_CP") != "" {
-		return lock, i18n.Errorf("JAVA_LOCK is missing: it is the name of the adapter's class, such as com.shop.LabAdapter")
+		return lock, i18n.Errorf("JAVA_LOCK is missing: set it to the adapter's class name, such as com.shop.LabAdapter")
 	}
 	if args.lock == "" {
 		return lock, i18n.Errorf("LOCK is missing: %s", commands.MakeExample("judge"))
@@ -143,7 +143,7 @@ func fromHome(path string) (string, error) {
 	}
 	home, err := os.UserHomeDir()
 	if err != nil {
-		return "", i18n.Errorf("the home folder is unknown: type the path without ~")
+		return "", i18n.Errorf("cannot find your home folder: type the path without ~")
 	}
 	return home + path[1:], nil
 }

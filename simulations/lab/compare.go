@@ -60,7 +60,7 @@ func (l *Lab) pointToStage(e workshop.Exercise) string {
 	if !e.Short {
 		return ""
 	}
-	return "\n" + i18n.Sprintf("The answer is short. The lock of stage %d does more: %s", e.Number, l.path(e.Answer+"/lock.go")) + "\n"
+	return "\n" + i18n.Sprintf("The answer is a short version. Stage %d's lock does more: %s", e.Number, l.path(e.Answer+"/lock.go")) + "\n"
 }
 
 // compareQuality says whether the reader's code is as good as the answer, and if not, which races show it.
@@ -90,7 +90,7 @@ func (l *Lab) compareQuality(e workshop.Exercise, files, answer userlock.Files) 
 	if len(lost) == 0 {
 		return asGood, nil
 	}
-	return "\n" + i18n.Sprintf("Stage %d holds in %s, and your lock does not: `%s`",
+	return "\n" + i18n.Sprintf("Stage %d passes %s, but your lock does not: `%s`",
 		e.Number, strings.Join(lost, ", "), commands.Make("exercise", fmt.Sprint(e.Number), lost[0])) + "\n", nil
 }
 
@@ -100,8 +100,8 @@ func explainMissingGet(e workshop.Exercise, files, answer userlock.Files) string
 	if e.Short || bytes.Contains(files["lock.go"], get) || !bytes.Contains(answer["lock.go"], get) {
 		return ""
 	}
-	return "\n" + i18n.Sprintf("The SET of the answer has the option GET, which returns the previous value of the key. "+
-		"Your lock is also correct without it. Only two rules need it, and this exercise does not check them (%s).",
+	return "\n" + i18n.Sprintf("The answer's SET uses the GET option, which returns the key's previous value. "+
+		"Your lock is also correct without it: only two rules need it, and this exercise does not check them (%s).",
 		strings.Join(e.Spared, "; ")) + "\n"
 }
 
@@ -153,7 +153,7 @@ func (c comparison) text(lines int) string {
 	}
 	text := c.answerBlock(shown) + "\n"
 	if len(omitted) > 0 {
-		text += i18n.Sprintf("The answer has smaller changes in %s.", strings.Join(omitted, ", ")) + "\n"
+		text += i18n.Sprintf("The answer also has smaller changes in %s.", strings.Join(omitted, ", ")) + "\n"
 	}
 	if len(c.yours) > 0 {
 		text += i18n.Sprintf("Compare this with your %s.", c.places()) + "\n"

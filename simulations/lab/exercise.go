@@ -110,7 +110,7 @@ func CheckSolution(t *testing.T) {
 		t.Fatal(err)
 	}
 	if e.Untouched(l.Root, files) {
-		fmt.Fprintln(l.Out, i18n.Sprintf("Exercise %d is not started. Edit %s at the TODO in line %d, then test again.",
+		fmt.Fprintln(l.Out, i18n.Sprintf("You haven't started exercise %d yet. Edit %s at the TODO on line %d, then test again.",
 			e.Number, l.editedFile(e), files.Todo()))
 		t.SkipNow()
 	}
@@ -183,7 +183,7 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 		view := l.viewOf(e, workshop.Request{}, judged, l.wayOnFrom(e))
 		view.lines-- // for the next line
 		fmt.Fprint(l.Out, l.taskAbove(view, l.colours), l.resultText(view, l.colours))
-		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), i18n.Text("waiting for a change (Ctrl-C ends this)"))
+		fmt.Fprintf(l.Out, "%s  %s\n", time.Now().Format(time.TimeOnly), i18n.Text("waiting for a change (press Ctrl-C to stop)"))
 	}
 	return nil
 }

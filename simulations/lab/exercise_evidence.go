@@ -36,7 +36,7 @@ func outcome(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) [
 }
 
 func noResult(reason string) part {
-	return beginning(evidence, 3, paragraphs(i18n.Sprintf("The check has no result: %s.", reason)))
+	return beginning(evidence, 3, paragraphs(i18n.Sprintf("The check produced no result: %s.", reason)))
 }
 
 // printed shows what the reader's code has printed.
@@ -69,7 +69,7 @@ func violation(_ workshop.Exercise, f userlock.Finding, colours markdown.Colours
 		}
 		return []part{lockRun(f, colours), optional(helpful, paragraphs(i18n.Sprintf("%s means: %s", f.Invariant, meaning)))}
 	case f.Verdict == verdict.NotJudged && f.Run != nil && f.Run.Lacks != "":
-		return []part{fixed(paragraphs(i18n.Sprintf("The simulated Redis does not support %s. Solve the exercise without that.", f.Run.Lacks)))}
+		return []part{fixed(paragraphs(i18n.Sprintf("The simulated Redis does not support %s. Solve the exercise without it.", f.Run.Lacks)))}
 	}
 	return []part{lockRun(f, colours)}
 }

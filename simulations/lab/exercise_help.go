@@ -63,8 +63,8 @@ func (l *Lab) whyFirstStep(e workshop.Exercise, j userlock.Judged) string {
 	if len(j.Findings) > 0 || j.Cause == cause.MissingMethod {
 		return ""
 	}
-	return "\n\n" + i18n.Sprintf("This is the hint for step 1, because your lock could not be tested; `%s` shows why. "+
-		"For a later step, fix that and ask again, or read `%s`.", exerciseCommand(e), l.path(e.Folder+"/"+i18n.Text("hints.md")))
+	return "\n\n" + i18n.Sprintf("This is the hint for step 1, because your lock could not be tested (`%s` shows why). "+
+		"To get the hint for a later step, fix that and ask again, or read `%s`.", exerciseCommand(e), l.path(e.Folder+"/"+i18n.Text("hints.md")))
 }
 
 // progress judges every exercise, and prints a line for each.
@@ -143,7 +143,7 @@ func (l *Lab) reset(args arguments) error {
 	files, noFiles := e.ReaderFiles(l.Root)
 	starter, noStarter := e.Starter(l.Root)
 	if noFiles == nil && noStarter == nil && maps.EqualFunc(files, starter, slices.Equal) {
-		return l.print(i18n.Sprintf("`%s` is still the starter: there is nothing to reset. Next: `%s`", l.editedFile(e), check) + "\n")
+		return l.print(i18n.Sprintf("`%s` is still the starter, so there is nothing to reset. Next: `%s`", l.editedFile(e), check) + "\n")
 	}
 	kept, err := e.Reset(l.Root)
 	for _, file := range kept {
@@ -152,5 +152,5 @@ func (l *Lab) reset(args arguments) error {
 	if err != nil {
 		return err
 	}
-	return l.print(i18n.Sprintf("`%s` is the starter again. Next: `%s`", l.editedFile(e), check) + "\n")
+	return l.print(i18n.Sprintf("`%s` has been reset to the starter. Next: `%s`", l.editedFile(e), check) + "\n")
 }

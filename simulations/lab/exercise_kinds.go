@@ -28,9 +28,9 @@ type exerciseKind struct {
 }
 
 var lockExercise = exerciseKind{
-	printed:   i18n.Mark("Your lock has printed in this run:"),
-	untouched: i18n.Mark("This is expected, because you have not changed the lock yet. TODO marks the place to change: %s, line %d."),
-	done:      i18n.Mark("Done. The lock holds within these bounds. Larger ones were not tried."),
+	printed:   i18n.Mark("Your lock printed this during the run:"),
+	untouched: i18n.Mark("This is expected, because you haven't changed the lock yet. Start at the TODO in %s, line %d."),
+	done:      i18n.Mark("Done. The lock passes within these bounds; larger ones were not tried."),
 	fails:     i18n.Mark("Your lock does not pass the exercise yet: `%s` shows why."),
 	asGood:    i18n.Mark("Your lock is as good as the answer: no race shows a difference."),
 	line:      checkLine,
@@ -39,9 +39,9 @@ var lockExercise = exerciseKind{
 }
 
 var handlerExercise = exerciseKind{
-	printed:   i18n.Mark("Your handler has printed in this run:"),
-	untouched: i18n.Mark("This is expected, because you have not changed the handler yet. Use the run to find the cause: %s, from line %d."),
-	done:      i18n.Mark("Done. The data is right in these situations. `go doc ./simulations/internal/shopcheck` prints their bounds."),
+	printed:   i18n.Mark("Your handler printed this during the run:"),
+	untouched: i18n.Mark("This is expected, because you haven't changed the handler yet. Use this run to find the cause in %s, from line %d."),
+	done:      i18n.Mark("Done. The data stays correct in these situations. For their bounds, run `go doc ./simulations/internal/shopcheck`."),
 	fails:     i18n.Mark("Your handler does not pass the exercise yet: `%s` shows why."),
 	asGood:    i18n.Mark("Your handler passes the same checks as the answer."),
 	line:      situationLine,
@@ -90,11 +90,11 @@ func (l *Lab) lockRemarks(e workshop.Exercise, j userlock.Judged) (text string) 
 	}
 	if !slices.ContainsFunc(e.Orders, func(b explorer.Bounds) bool { return b.Expiries >= 0 }) {
 		stage := commands.Stage(cmp.Or(e.Answer, e.From))
-		untried := i18n.Text("a lease that ends while its holder is slow")
+		untried := i18n.Text("a lease that expires while its holder is slow")
 		if e.Race == "misdelete" { // that race has a slow holder
-			untried = i18n.Text("a pause inside Unlock, during which the lease ends")
+			untried = i18n.Text("a pause inside Unlock, during which the lease expires")
 		}
-		text += i18n.Sprintf("Not tried: %s. In that case the lock still breaks, like stage %s: `%s`. A later stage fixes this.",
+		text += i18n.Sprintf("Not tried: %s. In that case the lock still breaks, as stage %s does (`%s`). A later stage fixes this.",
 			untried, stage, commands.Make("explore", stage)) + "\n\n"
 	}
 	for _, f := range j.Findings {
@@ -134,11 +134,11 @@ func (*Lab) handlerRemarks(e workshop.Exercise, _ userlock.Judged) string {
 		return i18n.Lookup(shop.Own.Untried) + "\n\n"
 	}
 	if shop.Guarded {
-		return i18n.Text("Not tried: a failover of Redis, and errors of the database before a commit.") + "\n\n"
+		return i18n.Text("Not tried: a Redis failover, and database errors before a commit.") + "\n\n"
 	}
 	all := shopcheck.Exercises()
 	first := slices.IndexFunc(all, func(e shopcheck.Exercise) bool { return e.Guarded })
-	return i18n.Sprintf("Not tried: a pause beyond the lease. Exercise %d adds it.", all[first].Number) + "\n\n"
+	return i18n.Sprintf("Not tried: a pause that outlasts the lease. Exercise %d adds it.", all[first].Number) + "\n\n"
 }
 
 // taught returns the paragraph with which a solved exercise ends, or "" if its lesson goes on instead.

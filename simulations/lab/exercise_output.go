@@ -190,9 +190,9 @@ func (l *Lab) explanation(e workshop.Exercise, j userlock.Judged) part {
 	case last.Step == e.Race && e.Untouched(l.Root, j.Files):
 		return fixed(paragraphs(fmt.Sprintf(i18n.Lookup(kindOf(e).untouched), l.editedFile(e), j.Files.Todo())))
 	case last.Race == e.Race:
-		return optional(helpful, paragraphs(i18n.Text("This is the race of the exercise, and the lock still breaks in it.")))
+		return optional(helpful, paragraphs(i18n.Text("This is the race that the exercise is about, and your lock still fails it.")))
 	case slices.Contains(e.Earlier, last.Race):
-		return optional(helpful, paragraphs(i18n.Text("The starter holds in this race, so your lock must hold in it, too.")))
+		return optional(helpful, paragraphs(i18n.Text("The starter passes this race, so your lock must pass it too.")))
 	}
 	return fixed("")
 }
@@ -215,7 +215,7 @@ func (r exerciseView) commands(complete bool) string {
 	all := commands.Make("exercise", number, "", showAll)
 	switch {
 	case !complete:
-		text += i18n.Sprintf("More:   %s  (the task, and what is left out here)", all) + "\n"
+		text += i18n.Sprintf("More:   %s  (the task and the full result)", all) + "\n"
 	case !r.withTask:
 		text += i18n.Sprintf("Task:   %s", all) + "\n"
 	}
@@ -255,7 +255,7 @@ func stepProgress(e workshop.Exercise, j userlock.Judged) (text string) {
 		text = i18n.Sprintf("Step %d is done: %s.", done, i18n.Lookup(e.Steps[done-1].Title)) + " "
 	}
 	if done < len(e.Steps) && !failsOutsideSteps(e, j) {
-		text += i18n.Sprintf("Step %d of %d is open: %s.", done+1, len(e.Steps), i18n.Lookup(e.Steps[done].Title))
+		text += i18n.Sprintf("Step %d of %d is not done yet: %s.", done+1, len(e.Steps), i18n.Lookup(e.Steps[done].Title))
 	}
 	return text
 }

@@ -80,7 +80,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	require.Contains(t, text, "  BROKEN  gc-pause\n")
 	require.Contains(t, run(exitStatus(1), "exercise", "3", "", showAll), "  holds   misdelete\n")
 	require.Contains(t, text, "12s DEL -> 1                   |                          -    <- was B's")
-	require.Contains(t, text, "This is expected, because you have not changed the lock yet.")
+	require.Contains(t, text, "This is expected, because you haven't changed the lock yet.")
 	require.Contains(t, text, "  Again:  make exercise3 RACE=gc-pause\n  A hint: make hint3\n")
 	require.NotContains(t, text, "every interleaving", "later steps must not run")
 	story := strings.TrimSpace(text[strings.Index(text, "    clock"):strings.Index(text, "owner-only means")])
@@ -256,7 +256,7 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 	starter, err := os.ReadFile(file)
 	require.NoError(t, err)
 	write(strings.Replace(string(starter), "lock := ", "println(order.Buyer); lock := ", 1))
-	require.Regexp(t, `printed in this run:\n(  Ann\n  Bob|  Bob\n  Ann)\n`, lab.run(exitStatus(1), "exercise", "10", "", showAll))
+	require.Regexp(t, `printed this during the run:\n(  Ann\n  Bob|  Bob\n  Ann)\n`, lab.run(exitStatus(1), "exercise", "10", "", showAll))
 
 	write("package exercise\n")
 	require.Contains(t, lab.run(exitStatus(1), "exercise", "10"), "the exercise needs func Buy(")
@@ -295,7 +295,7 @@ func TestGoTestInAnExercise(t *testing.T) {
 		answer, err := e.Solution(lab.Root)
 		require.NoError(t, err)
 
-		require.Regexp(t, `Exercise \d+ is not started. Edit `+name+` at the TODO in line \d+.*\n--- SKIP`, goTest(true))
+		require.Regexp(t, `You haven't started exercise \d+ yet. Edit `+name+` at the TODO on line \d+.*\n--- SKIP`, goTest(true))
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), append(starter[name], "\n// Begun.\n"...), 0o644))
 		require.Contains(t, goTest(false), "BROKEN  "+e.Race)
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), answer[name], 0o644))

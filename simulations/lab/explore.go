@@ -59,10 +59,10 @@ func (l *Lab) printExploration(result verdict.Report, subject locks.Subject, bou
 }
 
 const (
-	takesMinutes = "This lock sends %d commands at once. Two processes have billions of interleavings: this takes minutes. " +
+	takesMinutes = "This lock sends %d commands at once, so two processes have billions of interleavings, which take minutes to explore. " +
 		"Without an expiry, it takes seconds:"
-	doesNotEnd = "This lock sends %d commands at once. There are too many interleavings to try all. Ctrl-C ends this. " +
-		"An exploration that takes seconds:"
+	doesNotEnd = "This lock sends %d commands at once, so there are too many interleavings to try them all. Press Ctrl-C to stop. " +
+		"This smaller exploration takes seconds:"
 )
 
 // warnOfDuration says that an exploration takes long or does not end, and names one that is short.
@@ -81,7 +81,7 @@ func warnOfDuration(subject locks.Subject, bounds explorer.Bounds) string {
 		short = commands.Make("explore", name, "1", "0")
 	}
 	return markdown.Wrap(i18n.Sprintf(doesNotEnd, subject.Nodes)) + short + "\n" +
-		i18n.Text("Random schedules for a minute:") + "\n" + commands.Make("explore", name, "", "", "", "60s") + "\n\n"
+		i18n.Text("To try random schedules for a minute:") + "\n" + commands.Make("explore", name, "", "", "", "60s") + "\n\n"
 }
 
 // describeExploration returns the run that breaks the lock, or what was tried.
@@ -94,7 +94,7 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 		return fmt.Sprintf("%s\n%s%s\n%s\n", r, verdictColumn(r.Verdict), i18n.Sprintf("%s, by %s", r.Violation.Invariant, lastEvent(r.Trace)),
 			commands.Fold(markdown.Width-4, i18n.Text("Again:  "), replayCommand(subject, bounds, r.Schedule, "")))
 	case r.Verdict == verdict.Stopped:
-		return i18n.Sprintf("stopped after %s schedules through %s states; no promise broke.", schedules, states) + "\n"
+		return i18n.Sprintf("stopped after %s schedules through %s states; no promise was broken.", schedules, states) + "\n"
 	}
 	text := verdictColumn(r.Verdict) + checkedPromises(subject) + "\n        " +
 		i18n.Sprintf("%s schedules through %s states; none breaks a promise.", schedules, states) + "\n"
@@ -119,7 +119,7 @@ func noOrphanMeans() string {
 	return i18n.Sprintf("%s means: %s", judge.NoOrphan, judge.NoOrphan.MeaningIn(nil))
 }
 
-const limits = "This result is valid within these bounds only, and no failover of Redis was tried. " +
+const limits = "This result is valid only within these bounds, and no Redis failover was tried. " +
 	"simulations/docs/races.md explains steps, expiries and faults, and how long leases, waits and work take."
 
 // interrupted is the exit status after Ctrl-C.
@@ -149,9 +149,9 @@ func (l *Lab) untilInterrupted(start time.Time) func(verdict.Report) bool {
 func (l *Lab) sample(subject locks.Subject, bounds explorer.Bounds, duration string) error {
 	limit, err := time.ParseDuration(duration)
 	if err != nil || limit <= 0 {
-		return i18n.Errorf("SAMPLE=%s: it must be a time, like 60s or 10m", duration)
+		return i18n.Errorf("SAMPLE=%s: the value must be a duration, such as 60s or 10m", duration)
 	}
-	fmt.Fprint(l.Out, markdown.Wrap(i18n.Sprintf("%s: random schedules for %s, out of %s.", subject.Name, limit, bounds)), "\n")
+	fmt.Fprint(l.Out, markdown.Wrap(i18n.Sprintf("%s: random schedules for %s, with %s.", subject.Name, limit, bounds)), "\n")
 	ctx, stop := interruptible()
 	defer stop()
 	start := time.Now()
@@ -163,8 +163,8 @@ func (l *Lab) sample(subject locks.Subject, bounds explorer.Bounds, duration str
 	if sample.Verdict != verdict.Stopped {
 		return l.printExploration(sample.Report, subject, bounds)
 	}
-	fmt.Fprint(l.Out, markdown.Wrap(i18n.Sprintf("No promise broke in %s runs. This is no proof. The table shows how likely it "+
-		"was, at least, to find a mistake of each depth (simulations/docs/races.md):", drawing.Thousands(sample.Runs))), "\n", drawing.Pad(9, i18n.Text("depth")))
+	fmt.Fprint(l.Out, markdown.Wrap(i18n.Sprintf("No promise was broken in %s runs, but that is not a proof. "+
+		"The table shows the minimum probability of finding a bug of each depth (see simulations/docs/races.md):", drawing.Thousands(sample.Runs))), "\n", drawing.Pad(9, i18n.Text("depth")))
 	for depth := 1; depth <= explorer.MaxDepth; depth++ {
 		fmt.Fprintf(l.Out, "%9d", depth)
 	}

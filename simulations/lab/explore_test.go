@@ -118,7 +118,7 @@ func TestExplorationsDoNotContradictRaces(t *testing.T) {
 				continue
 			}
 			if race.OwnServers {
-				require.Contains(t, oneLine(explored), "no "+race.Name+" of Redis was tried", lock.Name)
+				require.Contains(t, oneLine(explored), "no Redis "+race.Name+" was tried", lock.Name)
 				continue
 			}
 			require.Equal(t, judge.NoOrphan, run.Violation.Invariant, "%s on %s", race.Name, lock.Name)

@@ -63,7 +63,7 @@ func list(invariants []judge.Invariant) string {
 func lastEvent(tr trace.Trace) string {
 	switch last := tr[len(tr)-1]; last.Kind {
 	case trace.LeaseEnded, trace.StillFree:
-		return i18n.Text("the end of the lease")
+		return i18n.Text("the lease's expiry")
 	case trace.Entered:
 		return i18n.Sprintf("%s's entry into the critical section", last.Actor)
 	default:

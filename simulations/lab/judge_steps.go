@@ -52,7 +52,7 @@ func moreResults(c userlock.Conclusion) string {
 	if c.Verdict != verdict.Holds || len(unpromised) == 0 {
 		return i18n.Text("SHOW=all shows the result of each race and rule.")
 	}
-	return i18n.Sprintf("The lock keeps the promises that were tested. They do not cover %d of the races, where it gives no protection. SHOW=all shows each race and rule.", len(unpromised))
+	return i18n.Sprintf("The lock keeps the promises that were tested, but they do not cover %d of the races, where it gives no protection. SHOW=all shows each race and rule.", len(unpromised))
 }
 
 // sequencesText has the result of the sequences of calls.
@@ -63,7 +63,7 @@ func sequencesText(c userlock.Conclusion) string {
 		case verdict.Broken:
 			lines += verdictColumn(f.Verdict) + string(f.Invariant) + "\n"
 		case verdict.Holds, verdict.Stopped:
-			lines += verdictColumn(f.Verdict) + i18n.Sprintf("%s sequences, of up to %d steps", drawing.Thousands(f.Schedules), f.Length) + "\n"
+			lines += verdictColumn(f.Verdict) + i18n.Sprintf("%s sequences of up to %d steps", drawing.Thousands(f.Schedules), f.Length) + "\n"
 		default:
 			lines += resultWord(f) + "\n"
 		}
@@ -145,11 +145,11 @@ func rulesNotKept(rules []userlock.Finding) (text string) {
 		switch {
 		case f.Convention || f.Verdict != verdict.Broken:
 		case f.Cause == cause.Reentrant:
-			shared = paragraph(i18n.Text("Goroutines must not share a lock object. That is usual for a reentrant lock."))
+			shared = paragraph(i18n.Text("Goroutines must not share a lock object, which is normal for a reentrant lock."))
 		case f.SharesObject:
 			shared = paragraph(i18n.Text("Goroutines must not share a lock object."))
 		default:
-			text += paragraph(i18n.Sprintf("The verdict does not depend on this rule, which the lock does not keep: %s", f.Rule))
+			text += paragraph(i18n.Sprintf("The lock does not keep this rule, but that does not affect the verdict: %s", f.Rule))
 		}
 	}
 	return shared + text
@@ -249,11 +249,11 @@ func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
 	case hasUncounted && lock.Bounds.Check != nil:
 		text += paragraph(i18n.Text("`*` PROMISES does not include this, so it does not affect the verdict."))
 	case hasUncounted:
-		text += paragraph(i18n.Text("`*` The lock does not promise to hold here. This does not affect the verdict."))
+		text += paragraph(i18n.Text("`*` The lock does not promise to pass this race, so it does not affect the verdict."))
 	}
 	text += otherViolations(c)
 	for _, reason := range c.OtherReasons() {
-		text += paragraph(i18n.Sprintf("Some races are not judged: %s.", reason))
+		text += paragraph(i18n.Sprintf("Some races were not judged: %s.", reason))
 	}
 	return text
 }

@@ -157,7 +157,7 @@ func violationText(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding
 	}
 	text += "\n" + markdown.Fence("text", commands.Fold(markdown.Width-4, i18n.Text("Again: "), replayLockCommand(lock, c, f))+"\n")
 	if f.OnServer && lock.Program == "" {
-		text += paragraph(i18n.Text("It happened on your server: use the same REDIS_URL."))
+		text += paragraph(i18n.Text("This happened on your server, so use the same REDIS_URL to repeat it."))
 	}
 	return text
 }
@@ -165,9 +165,9 @@ func violationText(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding
 // skippedSteps says that steps are missing. A program in another language cannot end the process of the judge.
 func skippedSteps(lock userlock.Lock, c userlock.Conclusion) string {
 	if lock.Program != "" || c.Reason != "" {
-		return i18n.Text("The judge has skipped the remaining steps.")
+		return i18n.Text("The judge skipped the remaining steps.")
 	}
-	return i18n.Text("The judge has skipped the remaining steps, because the lock ends the process.")
+	return i18n.Text("The judge skipped the remaining steps because the lock ends the process.")
 }
 
 // replayLockCommand returns the command that repeats the run of a finding. If that is neither a race nor a schedule, a

@@ -159,7 +159,7 @@ func (l *Lab) findSource(need commands.Source) error {
 	return nil
 }
 
-const needsClone = "this command changes files of the lab: run it in a clone of the repository"
+const needsClone = "this command changes the lab's files, so run it in a clone of the repository"
 
 // path returns the path of a file of the lab, given from Root, for a user in the working folder.
 func (l *Lab) path(name string) string {
@@ -220,7 +220,7 @@ func (l *Lab) limitTime(c commands.Command) (stop func()) {
 		return func() {}
 	}
 	timer := time.AfterFunc(timeLimit, func() {
-		l.Hangs(i18n.Sprintf("%s was stopped after %d minutes. A lock may contain an endless loop.", c.Name, int(timeLimit.Minutes())))
+		l.Hangs(i18n.Sprintf("%s was stopped after %d minutes. A lock may contain an infinite loop.", c.Name, int(timeLimit.Minutes())))
 	})
 	in := l.In
 	l.In = patientReader{in, timer}

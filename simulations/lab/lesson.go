@@ -30,12 +30,12 @@ const ownCommand = "<!-- command -->\n"
 // whyALock is the page of stage 0.
 const whyALock = "why-a-lock.md"
 
-const solutionPrompt = "Enter quits, for the exercise; s and Enter shows the solution. "
+const solutionPrompt = "Press Enter to quit and try the exercise, or s and Enter for the solution. "
 
 const errNoOptionalPart = i18n.Error("this lesson has no optional part")
 
-const onServer = "The races below run on the server of REDIS_URL, in real time. Races without a waiting process are " +
-	"ten times as fast as the text says: a lease of 10s takes 1s. Failovers and explorations are simulated. This can take a minute."
+const onServer = "The races below run in real time on the server at REDIS_URL, which can take a minute. " +
+	"Races without a waiter run ten times as fast as the text says, so a 10s lease lasts 1s. Failovers and explorations are still simulated."
 
 // section begins a section of a lesson.
 var section = regexp.MustCompile(`(?m)^##+ `)
@@ -169,7 +169,7 @@ func (l *Lab) stageFolder(stage string) (string, error) {
 	}
 	s, err := simulations.FindSubject(stage, stages)
 	if err != nil {
-		err = i18n.Errorf("there is no stage %q: they are 1 to %d", stage, len(stages))
+		err = i18n.Errorf("there is no stage %q: choose one from 1 to %d", stage, len(stages))
 	}
 	return s.Name, err
 }

@@ -30,7 +30,7 @@ func (l *Lab) matrix(args arguments) error {
 	}
 	m.printRaces()
 	m.printExplorations()
-	fmt.Fprintln(l.Out, i18n.Sprintf("One race as a timeline: %s", commands.MakeExample("race")))
+	fmt.Fprintln(l.Out, i18n.Sprintf("To see one race as a timeline: %s", commands.MakeExample("race")))
 	if m.changed == nil {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (l *Lab) matrix(args arguments) error {
 	return exitStatus(1)
 }
 
-const marksUnexpected = "^^^^^^ marks a verdict that is not the expected one, or that breaks another promise. To see the first one: %s"
+const marksUnexpected = "^^^^^^ marks an unexpected verdict, or a run that breaks a different promise than expected. To see the first one: %s"
 
 // matrix is the table of make matrix while it is printed.
 type matrix struct {
@@ -80,7 +80,7 @@ func (m *matrix) printExplorations() {
 	omitted, simplest := "", ""
 	for i, subject := range m.columns {
 		if subject.Nodes > 1 { // its interleavings take minutes
-			omitted = i18n.Sprintf("A quorum takes minutes: %s", commands.Make("explore", subject.Name)) + "\n"
+			omitted = i18n.Sprintf("Exploring a quorum lock takes minutes: %s", commands.Make("explore", subject.Name)) + "\n"
 			continue
 		}
 		report := explorer.Explore(m.lab.T, subject, bounds)

@@ -39,7 +39,7 @@ func (l *Lab) goOn(stage string, check checker) error {
 	v := &visit{Lab: l, check: check, stops: stops}
 	v.saveBookmark()
 	if v.unsaved != nil {
-		remark = i18n.Sprintf("Your place in the course cannot be saved in `%s`: %s.", l.path(bookmarkFile), reasonOf(v.unsaved)) + " " + remark
+		remark = i18n.Sprintf("Your place in the course could not be saved in `%s`: %s.", l.path(bookmarkFile), reasonOf(v.unsaved)) + " " + remark
 	}
 	if remark != "" {
 		remark = paragraphs(remark) + "\n"
@@ -64,7 +64,7 @@ func (l *Lab) goOn(stage string, check checker) error {
 		return err
 	}
 	if l.hasQuit() {
-		ending = i18n.Sprintf("You have not seen all of this part. To see it again: `%s`", v.command())
+		ending = i18n.Sprintf("You quit before the end of this part. To see it again: `%s`", v.command())
 	}
 	return l.printEnding(ending)
 }
@@ -74,7 +74,7 @@ func (l *Lab) previewOwnLesson() error {
 	if err := l.printOwnLesson(); err != nil {
 		return err
 	}
-	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To go on there: `%s`", commands.Make("next")))
+	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To continue from there: `%s`", commands.Make("next")))
 }
 
 // printOwnTask prints the last lesson up to its task, and returns the rest.
@@ -176,7 +176,7 @@ func (v *visit) endLesson() (ending string) {
 // guidedLesson returns the two parts of a lesson without the commands that make next replaces. With onlySolution,
 // the first part may be incomplete.
 func (l *Lab) guidedLesson(lesson string, onlySolution bool) (problem, solution string, err error) {
-	l.showBusy(i18n.Text("running the races of the lesson"))
+	l.showBusy(i18n.Text("running the lesson's races"))
 	folder, page := "simulations/shop", "README.md"
 	switch lesson {
 	case shopLesson:
@@ -228,9 +228,9 @@ func (l *Lab) printEnding(text string) error {
 // courseSummary ends the course.
 func courseSummary() string {
 	return "# " + i18n.Text("The end of the course") + "\n\n" +
-		i18n.Text("You have built a lock, and used it for a sale, a payment and a scheduled job. From here, you can go on in these ways:") + "\n\n" +
+		i18n.Text("You have built a lock and used it for a sale, a payment and a scheduled job. Here is what you can do next:") + "\n\n" +
 		"- " + i18n.Sprintf("Choose a lock for production: `%s`", i18n.Text("simulations/docs/choosing-a-lock.md")) + "\n" +
-		"- " + i18n.Sprintf("Test the lock of your project: `%s`", commands.MakeExample("judge")) + "\n" +
+		"- " + i18n.Sprintf("Test your own project's lock: `%s`", commands.MakeExample("judge")) + "\n" +
 		"- " + i18n.Sprintf("Read about fencing tokens and Redlock: `%s`", commands.Make("beyond")) + "\n" +
 		"- " + i18n.Sprintf("See which exercises are left: `%s`", commands.Make("progress")) + "\n" +
 		"- " + i18n.Sprintf("Go back to the first lesson: `%s`", commands.Make("next", firstLesson))

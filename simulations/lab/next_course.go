@@ -76,7 +76,7 @@ func (l *Lab) findPlace(stage string) (remaining []stop, remark string, err erro
 		remaining, remark, err = l.resume(mark)
 	}
 	if mark.damaged {
-		remark = i18n.Sprintf("`%s` is damaged, so your last place is not known.", l.path(bookmarkFile)) + " " + remark
+		remark = i18n.Sprintf("`%s` is damaged, so the lab can't tell where you left off.", l.path(bookmarkFile)) + " " + remark
 	}
 	return remaining, remark, err
 }
@@ -89,7 +89,7 @@ func jump(lesson string, from bookmark) (remaining []stop, remark string, err er
 		return nil, "", i18n.Errorf("there is no lesson %.20q: STAGE is a number from 0 to 5, shop, payment, job or own", lesson)
 	}
 	if lesson != firstLesson {
-		remark = i18n.Sprintf("The course goes on with this lesson. To begin at the start: `%s`", commands.Make("next", firstLesson))
+		remark = i18n.Sprintf("The course continues with this lesson. To start from the beginning: `%s`", commands.Make("next", firstLesson))
 	}
 	if was := findStop(stops, from.next); was > 0 && stops[was].lesson != "" && stops[was].lesson != lesson {
 		remark += "\n\n" + i18n.Sprintf("To return to where you were: `%s`", commands.Make("next", stops[was].lesson))
@@ -101,11 +101,11 @@ func jump(lesson string, from bookmark) (remaining []stop, remark string, err er
 func (l *Lab) resume(mark bookmark) (remaining []stop, remark string, err error) {
 	stops := course(mark)
 	if lesson := afterFormerEnd[mark.next]; lesson != "" {
-		return stops[findStop(stops, "lesson "+lesson):], i18n.Text("The course has grown since you finished it."), nil
+		return stops[findStop(stops, "lesson "+lesson):], i18n.Text("The course has new lessons since you finished it."), nil
 	}
 	if at := findStop(stops, mark.next); at >= 0 {
 		if e := stops[at].exercise; e != nil && e.Optional {
-			remark = i18n.Sprintf("This exercise is now optional. To go on without it: `%s`", commands.Make("next", shopLesson))
+			remark = i18n.Sprintf("This exercise is now optional. To skip it: `%s`", commands.Make("next", shopLesson))
 		}
 		return stops[at:], remark, nil
 	}
@@ -116,13 +116,13 @@ func (l *Lab) resume(mark bookmark) (remaining []stop, remark string, err error)
 	start := commands.Make("next", firstLesson)
 	switch {
 	case at >= 0:
-		remark = i18n.Sprintf("Exercise %d has your code, so the course goes on there. To begin at the start: `%s`", stops[at].exercise.Number, start)
+		remark = i18n.Sprintf("You have worked on exercise %d, so the course continues there. To start from the beginning: `%s`", stops[at].exercise.Number, start)
 		if stops[at-1].exercise == nil && stops[at].lesson != mark.read { // the code may have been carried there before the lesson
 			at--
 		}
 		return stops[at:], remark, nil
 	case mark.read != "" && mark.read != firstLesson:
-		remark = i18n.Sprintf("The course goes on after the lesson that you read last. To begin at the start: `%s`", start)
+		remark = i18n.Sprintf("The course continues after the last lesson you read. To start from the beginning: `%s`", start)
 	}
 	return stops[findStop(stops, "lesson "+mark.read)+1:], remark, nil
 }

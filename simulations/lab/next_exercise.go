@@ -77,7 +77,7 @@ func (v *visit) introduce(e workshop.Exercise) (ending string, err error) {
 	}
 	ending = v.toEdit(e)
 	if e.IsHandler() && v.unsaved == nil {
-		ending = i18n.Sprintf("Your turn: find what is wrong in `%s`. For a run that fails, and to test your change: `%s`",
+		ending = i18n.Sprintf("Your turn: find the bug in `%s`. To see a failing run, and later to test your fix: `%s`",
 			v.editedFile(e), v.command())
 	}
 	task = optionalBefore(e) + strings.TrimSpace(task) + "\n"
@@ -107,16 +107,16 @@ func optionalBefore(e workshop.Exercise) string {
 // lesson again, and shows no failure.
 func (v *visit) toEdit(e workshop.Exercise) string {
 	if v.unsaved != nil {
-		return i18n.Sprintf("Your turn: edit `%s` until `%s` passes. Then: `%s`", v.editedFile(e), exerciseCommand(e), v.command())
+		return i18n.Sprintf("Your turn: edit `%s` until `%s` passes, then run `%s`", v.editedFile(e), exerciseCommand(e), v.command())
 	}
-	return i18n.Sprintf("Your turn: edit `%s`. Then: `%s`", v.editedFile(e), v.command())
+	return i18n.Sprintf("Your turn: edit `%s`, then run `%s`", v.editedFile(e), v.command())
 }
 
 // toSkip names the commands that go on after an exploration that has reached its limits, as it will every time. Only
 // that of a lock ends so, and a lesson follows each lock.
 func toSkip(here, next stop) string {
-	return i18n.Sprintf("The check has reached its limits, and has found no bug. You can go on anyway, but your lock is not copied "+
-		"to the next exercise. Read the rest of the lesson with `%s`. Then: `%s`",
+	return i18n.Sprintf("The check reached its limits without finding a bug. You can move on anyway, but your lock won't be copied to the next exercise. "+
+		"Read the rest of the lesson with `%s`, then run `%s`",
 		commands.Make("lesson", here.lesson, "change"), commands.Make("next", next.lesson))
 }
 
@@ -182,12 +182,12 @@ func (l *Lab) carry(from stop, solved userlock.Files, to workshop.Exercise) (str
 	}
 	err = from.exercise.Carry(l.Root, solved, to)
 	if errors.Is(err, workshop.ErrChanged) {
-		return i18n.Sprintf("Exercise %d keeps your work, so this lock was not copied there.", to.Number), nil
+		return i18n.Sprintf("You have already worked on exercise %d, so this lock was not copied there.", to.Number), nil
 	} else if err != nil { // the course also works without the copy
-		return i18n.Sprintf("Your lock cannot be copied to `%s`: %s.", l.path(to.Folder), reasonOf(err)), nil
+		return i18n.Sprintf("Your lock could not be copied to `%s`: %s.", l.path(to.Folder), reasonOf(err)), nil
 	}
 	after, err := to.ReaderFiles(l.Root)
-	text := i18n.Sprintf("Your lock was copied to `%s`, where you go on building it. If you prefer the starter of exercise %d, `%s` restores it.",
+	text := i18n.Sprintf("Your lock was copied to `%s`, so you can keep building on it. If you prefer exercise %d's starter, `%s` restores it.",
 		l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))) + "\n\n"
 	for _, name := range slices.Sorted(maps.Keys(before)) {
 		file := l.path(to.Folder + "/" + name)
@@ -221,7 +221,7 @@ func (l *Lab) wrongFile(e workshop.Exercise) string {
 	changed, _ := exec.Command("git", args...).Output()
 	for _, file := range strings.Fields(string(changed)) {
 		if l.savedAt(file).After(l.savedAt(e.Folder + "/" + e.File())) {
-			return i18n.Sprintf("You have edited `%s`, which is not the file of the exercise. Move your change to `%s`. Then undo the edit: `%s`",
+			return i18n.Sprintf("You edited `%s`, which is not the exercise's file. Move your change to `%s`, and then undo the edit: `%s`",
 				l.path(file), l.editedFile(e), "git restore "+l.path(file))
 		}
 	}

@@ -30,7 +30,7 @@ func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
 			require.Less(t, len(typed), 20, place)
 			l.useTerminal(typed + "q\n")
 			require.NoError(t, l.goOn("", l.check))
-			shown := !strings.Contains(l.out.String(), "You have not seen all")
+			shown := !strings.Contains(l.out.String(), "You quit before the end")
 			require.Equal(t, shown, readBookmark(l.Root).next != place, l.out.String())
 			require.LessOrEqual(t, strings.Count(l.out.String(), "Your lock was copied"), 1)
 			require.False(t, shown && typed == "", "%s has a prompt", place)
@@ -52,7 +52,7 @@ func TestJumpGoesPastSolvedExercises(t *testing.T) {
 	l.solve(10)
 	l.solve(11)
 	require.NoError(t, bookmark{next: "exercise 10"}.save(l.Root))
-	require.Regexp(t, `(?s)the whole sale.*the same name.*Exercise 14:`, l.next(nil))
+	require.Regexp(t, `(?s)the whole sale.*the same lock name.*Exercise 14:`, l.next(nil))
 	require.Equal(t, "exercise 14", readBookmark(l.Root).next)
 }
 
@@ -75,7 +75,7 @@ func TestFailedCarryDoesNotBlockTheCourse(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(from, "added.go"), []byte("package exercise\n\n//go:embed note\nvar note string\n"), 0o644))
 	require.NoError(t, os.WriteFile(filepath.Join(from, "note"), nil, 0o644))
 	require.NoError(t, os.Mkdir(filepath.Join(to, "note"), 0o755)) // unlike a read-only folder, this also stops root
-	require.Contains(t, l.next(nil), "Your lock cannot be copied")
+	require.Contains(t, l.next(nil), "Your lock could not be copied")
 	require.Equal(t, "lesson 2", readBookmark(l.Root).next)
 }
 
@@ -100,7 +100,7 @@ func TestNextWithAnUnusableBookmark(t *testing.T) {
 	require.NoError(t, os.Remove(file))
 	require.NoError(t, os.Mkdir(file, 0o755)) // unlike a read-only folder, this also stops root
 	text := l.jump("")
-	require.Regexp(t, `(?s)cannot be saved.*sync.Mutex.*make next STAGE=1\n$`, text)
+	require.Regexp(t, `(?s)could not be saved.*sync.Mutex.*make next STAGE=1\n$`, text)
 	require.NotContains(t, text, "unfinished")
 	require.Regexp(t, `(?s)Your turn.*make\s+exercise1.*make next STAGE=1\n$`, l.jump("1"))
 }
@@ -129,9 +129,9 @@ func TestNextNoticesAnEditInTheWrongFile(t *testing.T) {
 	}
 	for _, wrong := range []string{"lock.go", "exercise/lock.go.starter"} {
 		text, file := strings.Join(strings.Fields(edit(wrong)), " "), l.path("stage1_setnx/"+wrong)
-		require.Contains(t, text, "You have edited "+file)
+		require.Contains(t, text, "You edited "+file)
 		require.Contains(t, text, "git restore "+file)
-		require.NotContains(t, edit("exercise/lock.go"), "You have edited")
+		require.NotContains(t, edit("exercise/lock.go"), "You edited")
 	}
 }
 

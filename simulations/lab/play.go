@@ -56,7 +56,7 @@ func (l *Lab) endGame(end game.End, moves string) error {
 	if isTyped && l.interactive() {
 		return exitStatus(end)
 	}
-	fmt.Fprintln(l.Out, "\n"+i18n.Text("The lock is not broken, so this command ends with an error."))
+	fmt.Fprintln(l.Out, "\n"+i18n.Text("You did not break the lock, so this command exits with an error."))
 	return exitStatus(end)
 }
 

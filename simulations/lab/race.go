@@ -34,7 +34,7 @@ func (l *Lab) race(args arguments) error {
 		if err := server.CanPlay(scenario, subject); err != nil {
 			return err
 		}
-		where = i18n.Sprintf("%s, on the server of REDIS_URL", subject.Name)
+		where = i18n.Sprintf("%s, on the server at REDIS_URL", subject.Name)
 	}
 	run, err := l.playRace(scenario.Name, subject.Name)
 	if err != nil {
@@ -56,11 +56,11 @@ func (l *Lab) race(args arguments) error {
 
 // breaksWithError explains the message that make prints for the exit status.
 func breaksWithError() string {
-	return "\n" + i18n.Text("The lock breaks, so this command ends with an error.") + "\n"
+	return "\n" + i18n.Text("The lock breaks, so this command exits with an error.") + "\n"
 }
 
 func racesAndLocks() string {
-	text := i18n.Sprintf("One race on one lock: %s", commands.MakeExample("race")) + "\n\n"
+	text := i18n.Sprintf("To run one race on one lock: %s", commands.MakeExample("race")) + "\n\n"
 	for _, s := range beyond.Rows() {
 		text += fmt.Sprintf("- %s: %s\n", s.Name, i18n.Lookup(s.What))
 	}

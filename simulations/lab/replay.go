@@ -36,7 +36,7 @@ func (l *Lab) replay(args arguments) error {
 	}
 	result, timeline := run.Verdict.Word(), run.String()
 	if run.Verdict == verdict.Stopped {
-		result = i18n.Text("not finished, no promise is broken")
+		result = i18n.Text("not finished, no promise broken so far")
 		timeline = schedule.EndsEarly() + "\n\n" + timeline
 	}
 	return l.printRun(args.schedule, subject.Name, result, timeline)

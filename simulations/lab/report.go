@@ -142,7 +142,7 @@ func labelled(label string, sentences []string) []string {
 
 // raceTable has a column for the lock, one for its races on a real server if there are any, and two for stages.
 func (r lockReport) raceTable(t *testing.T) report.Table {
-	table := report.Table{Title: i18n.Text("Your lock, beside stage 3 and stage 5"), Locks: []string{r.Folder}}
+	table := report.Table{Title: i18n.Text("Your lock, compared with stages 3 and 5"), Locks: []string{r.Folder}}
 	if r.ServerRaces != nil {
 		table.Locks = append(table.Locks, r.Folder+realServer)
 	}

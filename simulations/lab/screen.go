@@ -31,7 +31,7 @@ func (l *Lab) prepareScreen(c commands.Command) {
 	l.Out = progressCleaner{l.Out, l}
 }
 
-const prompt = "Enter continues; q and Enter quits. "
+const prompt = "Press Enter to continue, or q and Enter to quit. "
 
 // pause waits for a reader at a terminal. The prompt needs the place of the progress line.
 func (l *Lab) pause() {

@@ -32,7 +32,7 @@ func (l *Lab) shop(args arguments) error {
 	}
 	explanation := i18n.Text("The simplest run that damages the data:")
 	if result.Failure == "" {
-		explanation = i18n.Sprintf("The data is right in all %s runs. This is one of them:", drawing.Thousands(result.Runs))
+		explanation = i18n.Sprintf("The data is correct in all %s runs. Here is one of them:", drawing.Thousands(result.Runs))
 	}
 	file, function, _ := strings.Cut(h.Source, ":")
 	return l.print(markdown.Fence("text", cellHeading(h, s, result)) +
@@ -50,11 +50,11 @@ func remarks(s shopcheck.Situation, r appcheck.Result) (text string) {
 	}
 	switch {
 	case undisturbed && r.Failure != "":
-		text += "\n" + i18n.Text("This handler needs no pause or fault to damage the data.") + "\n"
+		text += "\n" + i18n.Text("This handler damages the data even without a pause or fault.") + "\n"
 	case undisturbed:
-		text += "\n" + i18n.Text("This handler has nothing in Redis that the pause or fault could affect.") + "\n"
+		text += "\n" + i18n.Text("This handler keeps nothing in Redis that the pause or fault could affect.") + "\n"
 	case has(trace.Resent):
-		text += "\n" + i18n.Text("A pause can outlast the time for which go-redis waits for a reply. It then sends the command again.") + "\n"
+		text += "\n" + i18n.Text("If a pause outlasts go-redis's read timeout, go-redis sends the command again.") + "\n"
 	case has(trace.Delayed):
 		text += "\n" + i18n.Text("The connection breaks, so the handler gets an error. The database completes the write later.") + "\n"
 	case s.Requests[0].Works > 0:

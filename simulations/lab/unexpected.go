@@ -74,9 +74,9 @@ func isExpected(r verdict.Report, want verdict.Verdict, promise judge.Invariant)
 
 const (
 	lessonDoesNotFit = "The code no longer behaves as the lesson describes, so the lesson stops here."
-	serverMayDiffer  = "The server of REDIS_URL can also be the cause. Without that variable, the races are simulated."
-	restoreWithGit   = "To restore the code, use git. This discards your changes to the lock, but keeps your exercises:"
-	restoreByCopying = "To restore the code, copy %s again from the archive of the lab, but not its exercises."
+	serverMayDiffer  = "The server at REDIS_URL could also be the cause. If you unset that variable, the races are simulated."
+	restoreWithGit   = "You can restore the code with git. This discards your changes to the lock but keeps your exercises:"
+	restoreByCopying = "To restore the code, copy %s from the lab's archive again, leaving out its exercises."
 )
 
 // showIfUnexpected prints an unexpectedRun with advice, and returns the exit status. It returns other errors as they are.

@@ -46,7 +46,7 @@ func TestLock[C any, L locks.Locker](t *testing.T, newLock func(client C, name s
 		return // the request names another test
 	}
 	if _, again := running.LoadOrStore(t.Name(), true); again {
-		t.Fatal(i18n.Text("this test has called TestLock before: use a subtest for each lock"))
+		t.Fatal(i18n.Text("this test has already called TestLock: use a subtest for each lock"))
 	}
 	t.Cleanup(func() { running.Delete(t.Name()) })
 	lock, root, err := locate(newLock, t.Name())
@@ -138,7 +138,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 	}
 	text := c.Verdict.Word()
 	if r.failed > 1 {
-		text += "\n" + i18n.Text("To see the run of another subtest that fails, select it with -run.")
+		text += "\n" + i18n.Text("To see the run of another failing subtest, select it with -run.")
 	}
 	t.Log(text + summary(c))
 }
@@ -183,7 +183,7 @@ func (r *reporter) race(t *testing.T, race userlock.Finding) {
 	case race.Verdict == verdict.NotJudged:
 		t.Skip(i18n.Sprintf("not judged: %s", race.Reason))
 	case !r.Counts(race):
-		t.Skip(i18n.Text("the lock does not promise to hold here"))
+		t.Skip(i18n.Text("the lock does not promise to pass this race"))
 	case race.Verdict == verdict.Broken:
 		r.fail(t, race)
 	}

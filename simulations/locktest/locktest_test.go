@@ -38,7 +38,7 @@ func TestInAnotherModule(t *testing.T) {
 		"FAIL	example.com/shop/plain",
 		"Again: go test -run '^TestLiteral$/^a_lock$/^owner-only$' example.com/shop/adapter",
 		"--- FAIL: TestLiteral/sound",
-		"this test has called TestLock before",
+		"this test has already called TestLock",
 		"FAIL	example.com/shop/adapter",
 	} {
 		require.Contains(t, output, line)

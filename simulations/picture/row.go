@@ -50,7 +50,7 @@ func (r Row) Clock() string { return trace.Seconds(r.At) }
 func (r Row) Title() string {
 	switch r.Kind {
 	case trace.LeaseEnded:
-		return i18n.Text("the lease ends")
+		return i18n.Text("the lease expires")
 	case trace.StillFree:
 		return i18n.Text("the lock is still free")
 	}

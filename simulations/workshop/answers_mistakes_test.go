@@ -37,7 +37,7 @@ var beginners = []answer{
 			{"end return 0", "end return 0 -- nor KEYS[0]"},
 		},
 	}, {
-		exercise: 3, name: "the first argument at 0", breaks: "the contract", advice: "Lua counts from 1",
+		exercise: 3, name: "the first argument at 0", breaks: "the contract", advice: "Lua indexes start at 1",
 		transcript: "A    EVAL KEYS[1] = lock:{name} ARGV[1] = <token1> -> 0\n",
 		edits: []edit{
 			{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{key(l.name)}, l.token).Int64()\n"},
@@ -93,9 +93,9 @@ var crashes = []answer{
 	{exercise: 2, name: "an endless recursion", crash: "fatal error: stack overflow", edits: inTryLock("l.busy.Unlock()\n\tif _, err := l.TryLock(ctx, ttl); err == nil {\n\t\treturn true, nil\n\t}")},
 	{exercise: 2, name: "a channel without a sender", crash: "The lock never returns from lock.go:45.", edits: inTryLock("<-make(chan int)")},
 	{exercise: 2, name: "a goroutine that never ends", crash: "The lock leaves a goroutine behind, started at lock.go:45.", edits: inTryLock("go func() { select {} }()")},
-	{exercise: 2, name: "another mutex that stays locked", crash: "The lock never returns from lock.go:47.", advice: "lock.go:47, in TryLock: mu is locked here, and TryLock never unlocks it.", edits: append(inTryLock("mu.Lock()"),
+	{exercise: 2, name: "another mutex that stays locked", crash: "The lock never returns from lock.go:47.", advice: "lock.go:47, in TryLock: mu is locked here, but TryLock never unlocks it.", edits: append(inTryLock("mu.Lock()"),
 		edit{"// Lock is the lock at", "var mu sync.Mutex\n\n// Lock is the lock at"})},
-	{exercise: 2, name: "a forgotten Unlock", breaks: "the contract", advice: "lock.go:41, in TryLock: l.busy is locked here, and TryLock never unlocks it.", edits: []edit{
+	{exercise: 2, name: "a forgotten Unlock", breaks: "the contract", advice: "lock.go:41, in TryLock: l.busy is locked here, but TryLock never unlocks it.", edits: []edit{
 		{"\t\treturn false, ErrBusy\n\t}\n\tdefer l.busy.Unlock()\n", "\t\treturn false, ErrBusy\n\t}\n"},
 	}},
 	{exercise: 2, name: "a forgotten Unlock on one return path", breaks: "the contract", advice: "Does every return path", edits: []edit{

@@ -85,11 +85,11 @@ func (e Exercise) clash(s source) string {
 		at := e.Folder + "/" + second.line()
 		switch {
 		case first.at.Filename == second.at.Filename:
-			return i18n.Sprintf("%s declares %s again, after line %d: remove or rename one of the two.", at, second.name, first.at.Line)
+			return i18n.Sprintf("%s declares %s, which line %d already declares. Remove or rename one of the two.", at, second.name, first.at.Line)
 		case slices.Contains(e.Given, first.at.Filename):
-			return i18n.Sprintf("%s declares %s, which the given file %s already has: remove or rename yours.", at, second.name, first.at.Filename)
+			return i18n.Sprintf("%s declares %s, which the provided file %s already declares. Remove or rename yours.", at, second.name, first.at.Filename)
 		}
-		return i18n.Sprintf("%s declares %s, and so does %s: all Go files of the folder are one package, so keep only one of the two.",
+		return i18n.Sprintf("%s declares %s, and so does %s. All Go files in the folder form one package, so keep only one of the two.",
 			at, second.name, first.line())
 	}
 	return ""
@@ -128,7 +128,7 @@ func (s source) missingMethod(wanted []method) (reason, advice string) {
 		locksACopy := m == lockMethod && worksOnCopy(found, methods.Lookup(pkg, "TryLock"))
 		if shapeOf(found) != m.shape || locksACopy {
 			at := s.positions.Position(found.Obj().Pos())
-			return i18n.Sprintf("the method %s has another signature", m.name),
+			return i18n.Sprintf("the method %s has the wrong signature", m.name),
 				i18n.Sprintf("The next step is to give the method in %s, line %d, exactly this signature:", at.Filename, at.Line) + declaration
 		}
 	}

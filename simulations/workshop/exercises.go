@@ -127,7 +127,7 @@ func Find(number string) (Exercise, error) {
 			return e, nil
 		}
 	}
-	return Exercise{}, i18n.Errorf("there is no exercise %q: they are 1 to %d", number, len(all))
+	return Exercise{}, i18n.Errorf("there is no exercise %q: choose one from 1 to %d", number, len(all))
 }
 
 // IsHandler reports whether the reader corrects a handler of the ticket shop, and not a lock.

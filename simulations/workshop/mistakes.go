@@ -32,31 +32,31 @@ var (
 func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
 	case f.Cause == cause.SendsDuration:
-		return i18n.Text("go-redis sends a time.Duration as nanoseconds. PX and PEXPIRE need ttl.Milliseconds().")
+		return i18n.Text("go-redis sends a time.Duration as nanoseconds, so pass ttl.Milliseconds() to PX and PEXPIRE.")
 	case f.Cause == cause.Polls:
-		return i18n.Text("Step 2 adds that a waiter does not poll: it sleeps until Unlock wakes it, " +
-			"for example with Pub/Sub, or until the lease ends.")
+		return i18n.Text("In step 2, a waiter must not poll. Instead, it sleeps until Unlock wakes " +
+			"it (for example, with Pub/Sub) or the lease expires.")
 	case f.Cause == cause.SlowUnlock:
-		return i18n.Text("Unlock waits for the watchdog, which still waits for its next renewal. " +
-			"A time.Sleep or a ticker does not notice that the context has ended: wait in a select that also has a case for Done.")
+		return i18n.Text("Unlock is waiting for the watchdog, which is sleeping until its next renewal. " +
+			"time.Sleep and tickers don't notice that the context was cancelled, so wait in a select that also has a case for Done.")
 	case f.Cause == cause.LateCancel:
 		return i18n.Text("A timer must cancel Context when 99 percent of the TTL has passed since the last successful SET or renewal was sent. " +
 			"That moment falls between two renewals, so a check after each renewal comes too late.")
 	case f.Cause == cause.ScriptReturnsNil:
-		return i18n.Text("A script that ends without return replies nil, which go-redis returns as the error redis.Nil. End the script with return 0.")
+		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. End the script with return 0.")
 	case f.Cause == cause.ReturnsNil:
-		return i18n.Text("go-redis returns the reply nil as the error redis.Nil. Test for it with errors.Is(err, redis.Nil).")
+		return i18n.Text("go-redis reports a nil reply as the error redis.Nil. Check for it with errors.Is(err, redis.Nil).")
 	case f.Verdict != verdict.Broken:
 		return ""
 	}
 	for name, text := range files {
 		if strings.Contains(luaIn(name, text), "!=") {
-			return i18n.Text("Lua writes \"not equal\" as ~=, and does not know !=.")
+			return i18n.Text("Lua has no != operator. Write \"not equal\" as ~= instead.")
 		}
 	}
 	for _, text := range files {
 		if luaIndexZero.Match(lineComment.ReplaceAll(text, nil)) {
-			return i18n.Text("Lua counts from 1: the first key is KEYS[1], and the first argument is ARGV[1].")
+			return i18n.Text("Lua indexes start at 1: the first key is KEYS[1], and the first argument is ARGV[1].")
 		}
 	}
 	return ""
@@ -93,7 +93,7 @@ func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
 				line := fmt.Sprintf("%s/%s:%d", e.Folder, name, d.Positions.Position(position).Line)
 				all = append(all, line)
 				if !unlocked[mutex] {
-					missing = append(missing, i18n.Sprintf("%s, in %s: %s is locked here, and %s never unlocks it.", line, d.Name(), mutex, d.Name()))
+					missing = append(missing, i18n.Sprintf("%s, in %s: %s is locked here, but %s never unlocks it.", line, d.Name(), mutex, d.Name()))
 				}
 			}
 		}
@@ -103,8 +103,8 @@ func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
 		return slices.Min(missing)
 	case len(all) > 0 && staysLocked:
 		slices.Sort(all)
-		return i18n.Sprintf("Does every return path of the function unlock the mutex that is locked at %s? "+
-			"And does no goroutine of an earlier call still hold it?", strings.Join(all, ", "))
+		return i18n.Sprintf("Does every return path unlock the mutex that is locked at %s? "+
+			"Could a goroutine from an earlier call still be holding it?", strings.Join(all, ", "))
 	}
 	return ""
 }

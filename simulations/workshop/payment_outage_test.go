@@ -40,14 +40,14 @@ func (c checkout) keepsItsKeyInRedis() error {
 
 func TestPaymentAnswersThatFailOnlyWithTime(t *testing.T) {
 	testlevel.Normal(t)
-	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid, and %d debited", "41", 60, 120, 60)
+	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid and %d debited", "41", 60, 120, 60)
 	for name, c := range map[string]struct {
 		answer          func(checkout) error
 		failsIn, damage string
 	}{
 		"retries and confirms": {
 			func(c checkout) error { return c.triesThreeTimes(func(error) error { return nil }) },
-			"outage", i18n.Sprintf("order %s was confirmed, but had not been paid", "41"),
+			"outage", i18n.Sprintf("order %s was confirmed but had not been paid", "41"),
 		},
 		"retries and refunds": {
 			func(c checkout) error {

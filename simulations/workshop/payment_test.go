@@ -215,9 +215,9 @@ func (c checkout) locksForAnHour() error {
 
 // The starter and the answer of the exercise are tested with those of all exercises.
 func TestPaymentAnswers(t *testing.T) {
-	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid, and %d debited", "41", 60, 120, 60)
-	refusedButPaid := i18n.Sprintf("order %s was refused for lack of funds, but paid", "43")
-	unpaid := func(order string) string { return i18n.Sprintf("order %s was confirmed, but had not been paid", order) }
+	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid and %d debited", "41", 60, 120, 60)
+	refusedButPaid := i18n.Sprintf("order %s was refused for lack of funds but was paid", "43")
+	unpaid := func(order string) string { return i18n.Sprintf("order %s was confirmed but had not been paid", order) }
 	unequal := func(paid, debited int) string { return i18n.Sprintf("%d was paid, but %d debited", paid, debited) }
 	for _, c := range []struct {
 		name            string

@@ -163,7 +163,7 @@ const (
 	oversold  = "2 tickets sold, but there was only 1"
 	twoForAnn = "Ann has 2 tickets"
 
-	notItsLock = "has deleted or changed lock:{stock}"
+	notItsLock = "deleted or changed lock:{stock}"
 )
 
 // inTx uses the type Tx, which handlerAnswer.files declares.

@@ -62,7 +62,7 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 	}
 	arrived := slices.IndexFunc(own, func(e trace.Event) bool { return e.Kind == trace.ReplyArrived })
 	if arrived > 1 && own[1].Kind == trace.ReplyDelayed {
-		return i18n.Sprintf("The lease that expired at %s began when Redis ran %s's command at %s, and not when the reply arrived at %s.",
+		return i18n.Sprintf("The lease that expired at %s began when Redis ran %s's command at %s, not when the reply arrived at %s.",
 			expired, holder, trace.Seconds(own[0].At), trace.Seconds(own[arrived].At))
 	}
 	timedOut := lastIndex(own, func(e trace.Event) bool {

@@ -128,5 +128,5 @@ func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 	run[3].Doing = []trace.Doing{trace.Standing}
 	require.Contains(t, mistakeIn(run), "Another renewal has no row, because it was still waiting")
 	run[1].Kind, run[2].Kind = trace.ReplyDelayed, trace.ReplyArrived
-	require.Contains(t, mistakeIn(run), "command at 0s, and not when the reply arrived at 8s")
+	require.Contains(t, mistakeIn(run), "command at 0s, not when the reply arrived at 8s")
 }

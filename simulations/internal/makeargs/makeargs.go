@@ -159,7 +159,7 @@ func (c Call) checkSpelling(typed variables) error {
 	}
 	for _, name := range typed.namesExcept(variablesOf(commands.All()...)) {
 		if nearest := spelling.Nearest(name, right); nearest != "" {
-			return i18n.Errorf("there is no variable %s; the nearest name is %s", name, nearest)
+			return i18n.Errorf("there is no variable %s; the closest match is %s", name, nearest)
 		}
 	}
 	return nil

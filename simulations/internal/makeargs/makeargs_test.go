@@ -45,22 +45,22 @@ func TestLinesThatRun(t *testing.T) {
 
 func TestLinesThatRunNothing(t *testing.T) {
 	lines := map[string]string{
-		"make judge LOCK=x PROGRAM=y":               "LOCK and PROGRAM exclude each other",
-		"LOCK=x JAVA_LOCK=y make judge":             "LOCK and JAVA_LOCK exclude each other",
-		"make exercise3 RACE=gc-pause SCHEDULE=AAB": "RACE and SCHEDULE exclude each other",
-		"make stage1 play STAGE=2 PROGRAM=x":        "STAGE and PROGRAM exclude each other",
+		"make judge LOCK=x PROGRAM=y":               "LOCK and PROGRAM cannot be used together",
+		"LOCK=x JAVA_LOCK=y make judge":             "LOCK and JAVA_LOCK cannot be used together",
+		"make exercise3 RACE=gc-pause SCHEDULE=AAB": "RACE and SCHEDULE cannot be used together",
+		"make stage1 play STAGE=2 PROGRAM=x":        "STAGE and PROGRAM cannot be used together",
 		"make play stage=2 STAGE=3":                 "two values for STAGE",
 		"make play stage=2 stages=3":                "two values for STAGE",
 
-		"make explore STAGE=3 FALTS=1": "the nearest name is FAULTS",
-		"make play PROGRM=x":           "the nearest name is PROGRAM",
-		"make progress LAB_LNAG=zh":    "the nearest name is LAB_LANG",
+		"make explore STAGE=3 FALTS=1": "the closest match is FAULTS",
+		"make play PROGRM=x":           "the closest match is PROGRAM",
+		"make progress LAB_LNAG=zh":    "the closest match is LAB_LANG",
 
 		"make stgae3": `"make stage3"?`, "make exercise": `"make exercise1"?`, "make raec": `"make race"?`, "make hlep": `"make help"?`,
 		"make judge1": `"make judge"?`, "make xyz": "There is no \"make xyz\".\n", "make check-all": `There is no "make check-all"`,
 
 		"make hint2 3": `"make hint2 N=3"?`, "make hint 12 3": `"make hint12 N=3"?`,
-		"make exercise2 3": "needs its name", "make hint2 3 4": "needs its name", "make play 2": "needs its name", "make play STAGE 2": "needs its name",
+		"make exercise2 3": "each value with its name", "make hint2 3 4": "each value with its name", "make play 2": "each value with its name", "make play STAGE 2": "each value with its name",
 	}
 	for _, c := range commands.All() {
 		if name, isNumbered := strings.CutSuffix(c.Target, "%"); isNumbered {

@@ -93,5 +93,5 @@ func variablesOf(list ...commands.Command) (names []string) {
 }
 
 func excludeEachOther(first, second string) error {
-	return i18n.Errorf("%s and %s exclude each other: set only one of them", first, second)
+	return i18n.Errorf("%s and %s cannot be used together: set only one of them", first, second)
 }

@@ -200,7 +200,7 @@ func (s Situation) unusualErrors(errs []error) (text string) {
 	for i, err := range errs {
 		usual := errors.Is(err, shop.ErrSoldOut) || errors.Is(err, shop.ErrBusy) || errors.Is(err, shop.ErrHasTicket)
 		if err != nil && !usual && s.MinSales > 0 {
-			text += i18n.Sprintf("the request of %s has failed: %s", s.Requests[i].Buyer, strconv.Quote(err.Error())) + "\n"
+			text += i18n.Sprintf("%s's request failed: %s", s.Requests[i].Buyer, strconv.Quote(err.Error())) + "\n"
 		}
 	}
 	return text
@@ -259,7 +259,7 @@ func (s Situation) Damage(o Outcome) string {
 			continue
 		}
 		if tickets[request.Buyer] == 0 {
-			return i18n.Sprintf("a sale to %s was reported, but not stored", request.Buyer)
+			return i18n.Sprintf("a sale to %s was reported but not stored", request.Buyer)
 		}
 		sales++
 	}
@@ -267,7 +267,7 @@ func (s Situation) Damage(o Outcome) string {
 	case o.Stock != s.Stock-sold:
 		return i18n.Sprintf("the stock went from %d to %d, but the number of tickets sold is %d", s.Stock, o.Stock, sold)
 	case sold < s.MinTickets:
-		return i18n.Text("a buyer got no ticket, although there was one")
+		return i18n.Text("a buyer got no ticket, although one was available")
 	case sales < s.MinSales:
 		return i18n.Sprintf("%d of %d requests succeeded, but at least %d must", sales, len(s.Requests), s.MinSales)
 	}

@@ -48,7 +48,7 @@ func TestDamage(t *testing.T) {
 		"":                                      {0, []string{"Ann", "Bob"}, ann},
 		"3 tickets sold, but there were only 2": {0, []string{"Ann", "Bob", "Cy"}, ann},
 		"Ann has 2 tickets, but each buyer may have only 1":               {0, []string{"Ann", "Ann"}, ann},
-		"a sale to Ann was reported, but not stored":                      {1, []string{"Bob"}, ann},
+		"a sale to Ann was reported but not stored":                       {1, []string{"Bob"}, ann},
 		"the stock went from 2 to 2, but the number of tickets sold is 1": {2, []string{"Ann"}, ann},
 		"0 of 2 requests succeeded, but at least 1 must":                  {2, nil, none},
 	} {

@@ -140,7 +140,7 @@ func requireUnlock(program appcheck.Program) appcheck.Program {
 		program(run)
 		keys := run.Redis().Keys(context.Background(), "lock:{*}").Val()
 		if len(keys) > 0 && !run.Failed() {
-			run.Fail(i18n.Sprintf("%s is still locked after the last request has ended", keys[0]))
+			run.Fail(i18n.Sprintf("%s is still locked after the last request finished", keys[0]))
 		}
 	}
 }

@@ -23,8 +23,8 @@ func Exercises() []Exercise {
 		}, {
 			Number: 11, Title: i18n.Mark("a double click buys two tickets"),
 			FailsIn: "double-click", OnePerBuyer: true, Extra: []Situation{late("Ann"), retryAfterCrash()},
-			Taught: i18n.Mark("A lock excludes only the requests that use the same name, and two clicks are two orders. " +
-				"So name a lock after the data that the requests share, which is the stock here, and not after the request."),
+			Taught: i18n.Mark("A lock excludes only requests that use the same lock name, and two clicks are two different orders. " +
+				"So name a lock after the data that the requests share (here, the stock), not after the request."),
 		}, {
 			Number: 12, Title: i18n.Mark("too many tickets in a rush"), Optional: true,
 			FailsIn: "last-ticket", Extra: []Situation{outage(), deadHolder()},

@@ -35,7 +35,7 @@ func scheduledJob() *Application {
 	together.Preemptions = 2
 	return &Application{
 		Function: "RunJob", Parameters: "context.Context, *redis.Client, shop.Reports, string", Accepts: hasType[Job],
-		Untried:  i18n.Mark("Not tried: a pause, a failover of Redis, a second fault, a fault during a slow report, and an outage of MarkDone or of more than a minute."),
+		Untried:  i18n.Mark("Not tried: a pause, a Redis failover, a second fault, a fault during a slow report, an outage of MarkDone, and an outage of more than a minute."),
 		Decisive: changesReport,
 		Situations: []Situation{{
 			Name: "clocks", Title: i18n.Mark("3 instances whose clocks differ"),
@@ -53,7 +53,7 @@ func scheduledJob() *Application {
 			Name: "failed-call", Title: i18n.Mark("Send or MarkDone returns an error"),
 			Run: usual.run, Bounds: timed(2*reportDeadline, faults.KindFailedCall),
 		}, {
-			Name: "redis-error", Title: i18n.Mark("a request or a reply of Redis is lost"),
+			Name: "redis-error", Title: i18n.Mark("a Redis request or reply is lost"),
 			Run: usual.run, Bounds: timed(2*reportDeadline, appcheck.LostRequest|appcheck.LostReply),
 		}, {
 			Name: "send-outage", Title: i18n.Mark("Send fails for a minute"),
@@ -146,11 +146,11 @@ func (r dueReport) damage(state reportState, faults int) string {
 	faults += state.failures
 	switch {
 	case state.starts > 1 && faults == 0:
-		return i18n.Sprintf("the report %s was started %d times, without any fault", r.period, state.starts)
+		return i18n.Sprintf("report %s was started %d times without any fault", r.period, state.starts)
 	case state.starts > 1+faults:
-		return i18n.Sprintf("the report %s was started %d times, but a fault excuses only one more start", r.period, state.starts)
+		return i18n.Sprintf("report %s was started %d times, but each fault allows only one extra start", r.period, state.starts)
 	case state.firstSent.IsZero() || state.firstSent.After(r.deadline):
-		return i18n.Sprintf("the report %s was not sent within 5 minutes", r.period)
+		return i18n.Sprintf("report %s was not sent within 5 minutes", r.period)
 	}
 	return ""
 }

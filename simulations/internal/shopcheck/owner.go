@@ -37,7 +37,7 @@ func requireOwner(program appcheck.Program) appcheck.Program {
 				case process == before.holder:
 					delete(locks, key)
 				default:
-					run.Fail(i18n.Sprintf("%s has deleted or changed %s, the lock that %s holds", process, key, before.holder))
+					run.Fail(i18n.Sprintf("%s deleted or changed %s, the lock that %s holds", process, key, before.holder))
 					delete(locks, key)
 				}
 			}

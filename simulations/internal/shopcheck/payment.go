@@ -43,21 +43,21 @@ func payment() *Application {
 	return &Application{
 		Function: "Checkout", Parameters: "context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment",
 		Accepts: hasType[Checkout],
-		Untried: i18n.Mark("Not tried: a pause beyond the lease, a failover of Redis, an error of Redis or a second fault while requests overlap, a third fault, an outage of more than a minute, and a provider that declines a payment or forgets a key."),
+		Untried: i18n.Mark("Not tried: a pause that outlasts the lease, a Redis failover, a Redis error or a second fault while requests overlap, a third fault, an outage of more than a minute, and a provider that declines a payment or forgets a key."),
 		Situations: []Situation{
-			again.situation("same-order", i18n.Mark("the same order twice in turn"), within(0)),
-			inTurn.situation("in-turn", i18n.Mark("3 orders in turn, and money for 2"), within(0)),
+			again.situation("same-order", i18n.Mark("the same order twice in a row"), within(0)),
+			inTurn.situation("in-turn", i18n.Mark("3 orders in turn, with money for 2"), within(0)),
 			one.situation("failed-call", i18n.Mark("a payment or a commit fails"), within(failedCall)),
 			givesUp.situation("gives-up", i18n.Mark("up to 2 faults, and the client gives up"), twoFaults),
 			comesBack.situation("crash", i18n.Mark("a crash, and the client comes back"), within(crash)),
-			one.situation("redis-error", i18n.Mark("a request or a reply of Redis is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
+			one.situation("redis-error", i18n.Mark("a Redis request or reply is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
 			down.situation("outage", i18n.Mark("the provider is down for a minute"), within(0)),
-			silent.situation("no-replies", i18n.Mark("for a minute, Pay pays without a reply"), within(0)),
+			silent.situation("no-replies", i18n.Mark("Pay pays without replying for a minute"), within(0)),
 			nextDay.situation("next-day", i18n.Mark("a fault, and a retry a day later"), timed(day+time.Hour, failedCall|crash)),
 			click.situation("double-click", i18n.Mark("the same order twice at once"), overlap),
-			two.situation("two-orders", i18n.Mark("2 orders at once, and money for 1"), overlap),
+			two.situation("two-orders", i18n.Mark("2 orders at once, with money for 1"), overlap),
 			lastClick.situation("click-fault", i18n.Mark("a double click, a failure, and no retry"), within(failedCall)),
-			click.situation("click-crash", i18n.Mark("a double click, and a crash"), crashInOverlap),
+			click.situation("click-crash", i18n.Mark("a double click and a crash"), crashInOverlap),
 			two.situation("two-fault", i18n.Mark("2 orders at once, and a fault"), within(failedCall|crash)),
 		},
 	}
@@ -183,7 +183,7 @@ func (c *customer) record(r *paymentRequest, err error) bool {
 // damage is books.damage, and also checks the answers.
 func (c *customer) damage(funds int, needsAnswers bool) string {
 	if len(c.unpaid) > 0 {
-		return i18n.Sprintf("order %s was confirmed, but had not been paid", c.unpaid[0])
+		return i18n.Sprintf("order %s was confirmed but had not been paid", c.unpaid[0])
 	}
 	settled := !slices.ContainsFunc(c.requests, func(r *paymentRequest) bool { return !r.answered })
 	damage := books{funds: funds, balance: c.wallet.balance, paid: c.provider.paid, refused: c.refused, settled: settled}.damage()
@@ -211,13 +211,13 @@ func (b books) damage() string {
 	paid, debited := 0, b.funds-b.balance
 	for _, order := range slices.Sorted(maps.Keys(b.paid)) {
 		if b.paid[order] != Price {
-			return i18n.Sprintf("order %s costs %d, but %d was paid, and %d debited", order, Price, b.paid[order], debited)
+			return i18n.Sprintf("order %s costs %d, but %d was paid and %d debited", order, Price, b.paid[order], debited)
 		}
 		paid += Price
 	}
 	for _, order := range b.refused {
 		if b.paid[order] > 0 {
-			return i18n.Sprintf("order %s was refused for lack of funds, but paid", order)
+			return i18n.Sprintf("order %s was refused for lack of funds but was paid", order)
 		}
 	}
 	debitedTooMuch := b.settled && paid < debited

@@ -182,7 +182,7 @@ func (tx *walletTx) try(write walletWrite) (ok bool, blocker *walletTx) {
 }
 
 func (tx *walletTx) AddOrder(ctx context.Context, id string) (bool, error) {
-	return tx.setOrder(ctx, i18n.Sprintf("add order %s", id), i18n.Text("stored already"), id, true)
+	return tx.setOrder(ctx, i18n.Sprintf("add order %s", id), i18n.Text("already stored"), id, true)
 }
 
 func (tx *walletTx) RemoveOrder(ctx context.Context, id string) (bool, error) {

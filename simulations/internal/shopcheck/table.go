@@ -24,8 +24,8 @@ func Handlers() []Handler {
 	return []Handler{
 		{Name: "no-lock", Title: i18n.Mark("no lock"), Source: folder + "shop.go:Sell", New: shared(withoutLock)},
 		{Name: "mutex", Title: i18n.Mark("a local mutex"), Source: folder + "locked.go:SellWithMutex", New: withOwnMutex},
-		{Name: "stage3", Title: i18n.Mark("the lock of stage 3"), Source: folder + "locked.go:SellWithLock", New: shared(OnPlain(shop.SellWithLock))},
-		{Name: "stage5", Title: i18n.Mark("the lock of stage 5"), Source: folder + "locked.go:SellWithWatchdog", New: shared(OnPlain(shop.SellWithWatchdog))},
+		{Name: "stage3", Title: i18n.Mark("stage 3's lock"), Source: folder + "locked.go:SellWithLock", New: shared(OnPlain(shop.SellWithLock))},
+		{Name: "stage5", Title: i18n.Mark("stage 5's lock"), Source: folder + "locked.go:SellWithWatchdog", New: shared(OnPlain(shop.SellWithWatchdog))},
 		{Name: "write-token", Title: i18n.Mark("a fencing token on writes only"), Source: folder + "guarded.go:SellWithTokenOnWrites", New: shared(shop.SellWithTokenOnWrites)},
 		{Name: "token", Title: i18n.Mark("a fencing token on reads and writes"), Source: folder + "guarded.go:SellWithToken", New: shared(shop.SellWithToken)},
 		{Name: "update", Title: i18n.Mark("a conditional update"), Source: folder + "guarded.go:SellWithConditionalUpdate", New: shared(withConditionalUpdate)},
@@ -70,7 +70,7 @@ func Situations() []Situation {
 		{Name: "slow", Title: i18n.Mark("slow work"), Stock: 1, Requests: slow, MinSales: 1, Bounds: Within(0, 0)},
 		{Name: "pause", Title: i18n.Mark("a long pause"), Stock: 1, Requests: both, Bounds: Within(1, 0), resends: true},
 		{Name: "crash", Title: i18n.Mark("a crash"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Crash)},
-		{Name: "failover", Title: i18n.Mark("a failover of Redis"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Failover)},
+		{Name: "failover", Title: i18n.Mark("a Redis failover"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Failover)},
 		{Name: "commit", Title: i18n.Mark("a commit without a reply"), Stock: 1, Requests: both, Bounds: lateCommit},
 	}
 }

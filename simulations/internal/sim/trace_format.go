@@ -113,7 +113,7 @@ func sendsByteOrderMark(cmd redis.Cmder) bool {
 
 // ByteOrderMarkAdvice explains why Redis rejects a script that looks correct in an editor.
 func ByteOrderMarkAdvice(script string) string {
-	return i18n.Sprintf("%s begins with a byte-order mark, so Redis cannot compile it. Save it again, and choose the encoding UTF-8 without BOM.", script)
+	return i18n.Sprintf("%s begins with a byte-order mark, so Redis cannot compile it. Save it again as UTF-8 without BOM.", script)
 }
 
 // OtherReply is the text of a reply that is no single value.
