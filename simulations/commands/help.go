@@ -21,8 +21,8 @@ func Usage(program string) string {
 }
 
 const (
-	allArguments = `simulations/docs/commands.md lists all arguments. "" stands for the default value. An argument can also be ` +
-		`given by its name: locklab judge ./lock FORMAT=json`
+	allArguments = `simulations/docs/commands.md lists all arguments. "" stands for the default value. You can also pass ` +
+		`an argument by name: locklab judge ./lock FORMAT=json`
 	exitStatus = "The exit status is 0 on success; 1 after an error, or if race, explore, judge or exercise finds that a lock " +
 		"breaks; 2 if a lock cannot be judged; and 130 after Ctrl-C. A game exits with 0 if the lock breaks, 3 if all processes finish, 4 if none can move, 5 after too many moves, and 6 if the player quits."
 )

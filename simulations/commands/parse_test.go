@@ -101,7 +101,7 @@ func TestArgumentsByPlaceOrName(t *testing.T) {
 	}
 	for given, want := range map[string]string{
 		"":                  "judge needs more arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP",
-		"lock COLOUR=red":   "judge has no argument COLOUR; its arguments: LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS",
+		"lock COLOUR=red":   "judge has no argument COLOUR; its arguments are LOCK or PROGRAM or JAVA_LOCK with JAVA_CP, ACTORS",
 		"1 2 3 4 5 6 7 8 9": "judge takes at most 8 arguments",
 		"lock LOCK=other":   "LOCK",
 		"lock 2 ACTORS=2":   "ACTORS",

@@ -28,7 +28,7 @@ func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 	}}
 	text := newLab(t).exerciseResult(workshop.Exercises()[4], workshop.Request{}, judged, wayOn{}, false)
 	require.Contains(t, strings.Join(strings.Fields(text), " "), strings.Join(strings.Fields(transcript), " "))
-	require.Contains(t, text, "Step 1 is done: renew. Step 2 of 3 is open: stop.")
+	require.Contains(t, text, "Step 1 is done: renew. Step 2 of 3 is not done yet: stop.")
 	requireFits(t, text, resultLines)
 }
 

@@ -140,7 +140,7 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	answer = set.ReplaceAllString(answer, "return l.client.SetNX(ctx, key(l.name), token, ttl).Result()\n}")
 	require.NoError(t, os.WriteFile(file, []byte(answer), 0o644))
 	text := lab.run(nil, "exercise", "2")
-	require.Contains(t, text, "Not tried: a pause inside Unlock, during which the lease ends.")
+	require.Contains(t, text, "Not tried: a pause inside Unlock, during which the lease expires.")
 	require.Contains(t, text, noOrphanMeans())
 	text = lab.run(nil, "compare", "2")
 	require.Contains(t, text, "as good as the answer")
@@ -269,7 +269,7 @@ func TestShopExerciseFromStarterToAnswer(t *testing.T) {
 
 	write(strings.Replace(onWindows, "lock := ", "println(order.Buyer); lock := ", 1))
 	text = lab.run(nil, "exercise", "10")
-	require.NotContains(t, text, "has printed", "no run has failed")
+	require.NotContains(t, text, "printed this", "no run has failed")
 	require.Contains(t, text, "Next:    make next\n")
 	require.Contains(t, text, "A lock must cover the whole sale")
 	require.Contains(t, lab.run(nil, "compare", "10"), handlerExercise.asGood)

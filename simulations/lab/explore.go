@@ -94,7 +94,7 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 		return fmt.Sprintf("%s\n%s%s\n%s\n", r, verdictColumn(r.Verdict), i18n.Sprintf("%s, by %s", r.Violation.Invariant, lastEvent(r.Trace)),
 			commands.Fold(markdown.Width-4, i18n.Text("Again:  "), replayCommand(subject, bounds, r.Schedule, "")))
 	case r.Verdict == verdict.Stopped:
-		return i18n.Sprintf("stopped after %s schedules through %s states; no promise was broken.", schedules, states) + "\n"
+		return i18n.Sprintf("stopped after %s schedules through %s states; no promise broke.", schedules, states) + "\n"
 	}
 	text := verdictColumn(r.Verdict) + checkedPromises(subject) + "\n        " +
 		i18n.Sprintf("%s schedules through %s states; none breaks a promise.", schedules, states) + "\n"

@@ -168,7 +168,7 @@ func TestGameWinsWhatItsHelpSays(t *testing.T) {
 		lab.In = strings.NewReader("?\nara\n")
 		lost := oneLine(lab.run(exitStatus(game.Left), "play", stage))
 		require.NotContains(t, lost, secondHalf)
-		require.Contains(t, lost, "owner-only or no-orphan;")
+		require.Contains(t, lost, "owner-only or no-orphan (type")
 		require.Contains(t, lost, "no-orphan: "+judge.CrashHalf)
 
 		lab.In = strings.NewReader("?\nara\n")

@@ -91,11 +91,11 @@ func TestTranslateLeavesSourceCode(t *testing.T) {
 	i18n.Use("zh")
 	t.Cleanup(func() { i18n.Use("") })
 	for english, want := range map[string]string{
-		"- the end of the lease\n":                                 "- 锁过期\n",
-		"| race | 1 |\n|---|---|\n| x | BROKEN |\n":                "| 故障场景 | 1 |\n|---|---|\n| x | 未通过 |\n",
-		"```text\nthe end of the lease\nBROKEN  x\n```\n":          "```text\n锁过期\n未通过  x\n```\n",
-		"```go\nthe end of the lease\n```\nthe end of the lease\n": "```go\nthe end of the lease\n```\n锁过期\n",
-		"```diff\n| race |\nBROKEN\n```\n":                         "```diff\n| race |\nBROKEN\n```\n",
+		"- the lease's expiry\n":                               "- 锁过期\n",
+		"| race | 1 |\n|---|---|\n| x | BROKEN |\n":            "| 故障场景 | 1 |\n|---|---|\n| x | 未通过 |\n",
+		"```text\nthe lease's expiry\nBROKEN  x\n```\n":        "```text\n锁过期\n未通过  x\n```\n",
+		"```go\nthe lease's expiry\n```\nthe lease's expiry\n": "```go\nthe lease's expiry\n```\n锁过期\n",
+		"```diff\n| race |\nBROKEN\n```\n":                     "```diff\n| race |\nBROKEN\n```\n",
 	} {
 		require.Equal(t, want, Translate(english))
 	}

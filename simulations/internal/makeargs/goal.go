@@ -48,7 +48,7 @@ func (c Call) checkGoals() error {
 	case laterIsUnknown && meant != "":
 		return i18n.Errorf("Did you mean \"make %s\"?", meant)
 	case laterIsUnknown && len(variablesOf(found...)) > 0:
-		return i18n.Errorf("write each value with its name and no spaces, as in STAGE=2 or REDIS_URL=redis://HOST:PORT")
+		return i18n.Errorf("each value needs a name, without spaces: STAGE=2 or REDIS_URL=redis://HOST:PORT")
 	case startsLab(c.goal):
 		return nil
 	}

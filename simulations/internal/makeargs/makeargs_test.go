@@ -60,7 +60,7 @@ func TestLinesThatRunNothing(t *testing.T) {
 		"make judge1": `"make judge"?`, "make xyz": "There is no \"make xyz\".\n", "make check-all": `There is no "make check-all"`,
 
 		"make hint2 3": `"make hint2 N=3"?`, "make hint 12 3": `"make hint12 N=3"?`,
-		"make exercise2 3": "each value with its name", "make hint2 3 4": "each value with its name", "make play 2": "each value with its name", "make play STAGE 2": "each value with its name",
+		"make exercise2 3": "needs a name", "make hint2 3 4": "needs a name", "make play 2": "needs a name", "make play STAGE 2": "needs a name",
 	}
 	for _, c := range commands.All() {
 		if name, isNumbered := strings.CutSuffix(c.Target, "%"); isNumbered {
