@@ -1,4 +1,5 @@
-// Package setnx is stage 1: one SET acquires the lock and sets its lease (article 1, part 1).
+// Package setnx implements stage 1, in which a single SET acquires the lock and
+// sets its lease (article 1, part 1).
 package setnx
 
 import (
@@ -9,42 +10,51 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
-// another call on it is running returns ErrBusy and sends nothing.
-// A holder must NOT assume that it is alone: when its lease ends, others can acquire the
-// lock. Its Unlock then deletes their lock, because it does not check the owner.
+// A Lock is a distributed lock stored at the key lock:{name}. Each Lock
+// represents a single holder, so a call made while another is in progress
+// returns ErrBusy without contacting Redis.
+//
+// A holder must not assume that it is alone, because another process can
+// acquire the lock once the lease expires. Unlock does not check the owner, so
+// it then deletes that process's lock.
 type Lock struct {
 	client redis.UniversalClient
 	name   string
-	busy   sync.Mutex // locked while a call runs
+	busy   sync.Mutex // locked while a call is in progress
 	held   bool
 }
 
-// acquire creates the key together with its lease, unless the key exists.
-// With a TTL, SetNX sends one command: SET with NX, and EX or PX.
+// acquire creates the key and sets its lease, unless the key exists. Given
+// a TTL, SetNX sends a single SET with NX and either EX or PX.
 func (l *Lock) acquire(
 	ctx context.Context, ttl time.Duration,
 ) (bool, error) {
 	return l.client.SetNX(ctx, key(l.name), "held", ttl).Result()
 }
 
-// release deletes the key, and returns how many keys it deleted: 1 or 0.
+// release deletes the key and returns the number of keys deleted (1 or 0).
 func (l *Lock) release(ctx context.Context) (int64, error) {
-	// Stage 2 fixes this: if our lease has ended, the key can belong to
+	// Stage 2 fixes this: if our lease has expired, the key may belong to
 	// another process.
 	return l.client.Del(ctx, key(l.name)).Result()
 }
 
-// New returns a Lock that is not held. TryLock reports invalid arguments.
+// New returns an unlocked Lock for the given name. Invalid arguments are
+// reported later, by TryLock.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if the key
-// exists, also because the client sent the command twice. Errors: ErrInvalid, ErrHeld,
-// or that of ctx or Redis. After an error of Redis the key may exist without a holder,
-// for one ttl.
-// It does not check how long the reply took: the lease may have ended when it returns true.
+// TryLock tries once to acquire the lock for ttl, rounded down to whole
+// milliseconds. It returns false if the key exists, even if that is only
+// because the client sent the command twice.
+//
+// It returns ErrInvalid if an argument is invalid and ErrHeld if this Lock
+// already holds the lock. It also fails if ctx is done or Redis returns an
+// error. After a Redis error, the key may exist without a holder for one ttl.
+//
+// TryLock does not check how long the reply took, so the lease may already have
+// expired when it returns true.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -66,9 +76,12 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return taken, nil
 }
 
-// Unlock deletes the key without checking its owner, or returns ErrNotHeld if there is none.
-// If the client sends DEL twice, the second one finds no key, or deletes the next holder's.
-// After an error of ctx or Redis the lock still counts as held: call Unlock again.
+// Unlock deletes the key without checking its owner. It returns ErrNotHeld if
+// there is no key. If the client sends DEL twice, the second DEL either finds
+// no key or deletes the next holder's.
+//
+// If ctx is done or Redis returns an error, the lock still counts as held, so
+// call Unlock again.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy

@@ -23,16 +23,16 @@ func TestContract(t *testing.T) {
 	}, embedded.InBubble)
 }
 
-// The fault of this stage: Unlock does not check the owner.
+// This test shows the stage's bug: Unlock does not check the owner.
 func TestUnlockDeletesOthersLock(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		client := connect()
 		a, b, c := setnx.New(client, "order"), setnx.New(client, "order"), setnx.New(client, "order")
 		take(t, a, 100*time.Millisecond)
-		time.Sleep(101 * time.Millisecond) // the lease of A ends
+		time.Sleep(101 * time.Millisecond) // A's lease expires
 		take(t, b, time.Second)
 		require.NoError(t, a.Unlock(t.Context()))
-		take(t, c, time.Second) // while B still works
+		take(t, c, time.Second) // B is still working
 		require.NoError(t, b.Unlock(t.Context()))
 		require.ErrorIs(t, c.Unlock(t.Context()), setnx.ErrNotHeld)
 	})

@@ -12,7 +12,7 @@ import (
 	ownertoken "redislocklab/stage2_owner_token"
 )
 
-// sell calls work with the lock "stock", whose lease is 10 seconds.
+// sell calls work while holding the lock "stock", with a 10-second lease.
 func sell(
 	ctx context.Context, client *redis.Client, work func() error,
 ) (err error) {
@@ -24,14 +24,15 @@ func sell(
 	if !acquired {
 		return errors.New("another process holds the lock")
 	}
-	defer func() { // also after a panic, and even if ctx has ended
+	defer func() { // runs even after a panic or if ctx is cancelled
 		err = errors.Join(err, lock.Unlock(context.WithoutCancel(ctx)))
 	}()
 	return work()
 }
 
 func Example() {
-	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
+	// An embedded server lets this example run without Redis.
+	server, err := miniredis.Run()
 	if err != nil {
 		panic(err)
 	}
@@ -46,7 +47,8 @@ func Example() {
 		return nil
 	}
 	fmt.Println("A:", sell(ctx, client, work))
-	fmt.Println("B:", sell(ctx, client, work)) // A has released the lock
+	// B succeeds because A has released the lock.
+	fmt.Println("B:", sell(ctx, client, work))
 
 	client.Set(ctx, "lock:{stock}", "another process", time.Minute)
 	fmt.Println("C:", sell(ctx, client, work))

@@ -1,4 +1,5 @@
-// Package ownertoken is stage 2: the key contains its owner's token (article 1, part 2).
+// Package ownertoken implements stage 2, in which the key stores a token that
+// identifies its owner (article 1, part 2).
 package ownertoken
 
 import (
@@ -11,32 +12,35 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
-// another call on it is running returns ErrBusy and sends nothing.
-// A holder must NOT assume that it is alone: when its lease ends, others can acquire the
-// lock. Unlock checks the owner, but the owner can change before the DEL arrives.
+// A Lock is a distributed lock stored at the key lock:{name}. Each Lock
+// represents a single holder, so a call made while another is in progress
+// returns ErrBusy without contacting Redis.
+//
+// A holder must not assume that it is alone, because another process can
+// acquire the lock once the lease expires. Unlock checks the owner, but the
+// owner can change before the DEL arrives.
 type Lock struct {
 	client redis.UniversalClient
 	name   string
-	busy   sync.Mutex // locked while a call runs
-	token  string     // of this acquisition; empty when not held
+	busy   sync.Mutex // locked while a call is in progress
+	token  string     // identifies this acquisition; empty when not held
 }
 
-// acquire creates the key with our token and its lease, unless the key
-// exists. With GET, SET returns the value that the key had before.
+// acquire creates the key with our token and a lease, unless the key
+// exists. The GET option makes SET return the key's previous value.
 func (l *Lock) acquire(
 	ctx context.Context, token string, ttl time.Duration,
 ) (bool, error) {
 	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
 		"NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) { // the key was free, and is ours now
+	if errors.Is(err, redis.Nil) { // the key was free and is now ours
 		return true, nil
 	}
 	return owner == token, err // a key with our token is ours
 }
 
-// release deletes the key if it had our token a moment ago. It returns
-// how many keys it deleted: 1 or 0.
+// release deletes the key if it contained our token a moment ago. It
+// returns the number of keys deleted (1 or 0).
 func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	owner, err := l.client.Get(ctx, key(l.name)).Result()
 	if errors.Is(err, redis.Nil) { // the key is gone
@@ -45,19 +49,26 @@ func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	if err != nil || owner != token {
 		return 0, err
 	}
-	// Stage 3 fixes this gap: our lease can end between GET and DEL.
+	// Stage 3 fixes this gap: our lease can expire between GET and DEL.
 	return l.client.Del(ctx, key(l.name)).Result()
 }
 
-// New returns a Lock that is not held. TryLock reports invalid arguments.
+// New returns an unlocked Lock for the given name. Invalid arguments are
+// reported later, by TryLock.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
-// process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis. After an error
-// of Redis the key may exist without a holder, for one ttl. TryLock needs Redis 7.0.
-// It does not check how long the reply took: the lease may have ended when it returns true.
+// TryLock tries once to acquire the lock for ttl, rounded down to whole
+// milliseconds. It returns false if another process holds the lock. It requires
+// Redis 7.0.
+//
+// It returns ErrInvalid if an argument is invalid and ErrHeld if this Lock
+// already holds the lock. It also fails if ctx is done or Redis returns an
+// error. After a Redis error, the key may exist without a holder for one ttl.
+//
+// TryLock does not check how long the reply took, so the lease may already have
+// expired when it returns true.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -80,9 +91,12 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return taken, nil
 }
 
-// Unlock deletes the key if it has our token, and returns ErrNotHeld otherwise.
-// If the client sends DEL twice, the second one finds no key, or deletes the next holder's.
-// After an error of ctx or Redis the lock still counts as held: call Unlock again.
+// Unlock deletes the key if it contains our token and returns ErrNotHeld
+// otherwise. If the client sends DEL twice, the second DEL either finds no key
+// or deletes the next holder's.
+//
+// If ctx is done or Redis returns an error, the lock still counts as held, so
+// call Unlock again.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy

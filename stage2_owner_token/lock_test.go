@@ -28,25 +28,25 @@ func TestUnlockKeepsOthersLock(t *testing.T) {
 		client := connect()
 		a, b := ownertoken.New(client, "order"), ownertoken.New(client, "order")
 		take(t, a, 100*time.Millisecond)
-		time.Sleep(101 * time.Millisecond) // the lease of A ends
+		time.Sleep(101 * time.Millisecond) // A's lease expires
 		take(t, b, time.Second)
 		require.ErrorIs(t, a.Unlock(t.Context()), ownertoken.ErrNotHeld)
 		require.NoError(t, b.Unlock(t.Context()))
 	})
 }
 
-// The fault of this stage: the owner can change between GET and DEL.
+// This test shows the stage's bug: the owner can change between GET and DEL.
 func TestUnlockDeletesOthersLockAfterPause(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		client := connect()
 		wire := contract.NewWire(t, client)
 		a, b := ownertoken.New(client, "order"), ownertoken.New(connect(), "order")
 		take(t, a, 100*time.Millisecond)
-		pause := wire.HoldReply() // of GET: A is paused before it reads the reply
+		pause := wire.HoldReply() // pauses A before it reads GET's reply
 		done := make(chan error, 1)
 		go func() { done <- a.Unlock(context.Background()) }()
 		<-pause.Reached
-		time.Sleep(101 * time.Millisecond) // the lease of A ends
+		time.Sleep(101 * time.Millisecond) // A's lease expires
 		take(t, b, time.Second)
 		pause.Go()
 		require.NoError(t, <-done)

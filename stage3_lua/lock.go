@@ -1,4 +1,5 @@
-// Package lua is stage 3: a script compares and deletes in one step (article 1, part 3).
+// Package lua implements stage 3, in which a Lua script compares the token and
+// deletes the key in one atomic step (article 1, part 3).
 package lua
 
 import (
@@ -16,47 +17,58 @@ import (
 var unlockSource string
 var unlockScript = redis.NewScript(unlockSource)
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
-// another call on it is running returns ErrBusy and sends nothing.
-// A holder must NOT assume that it is alone: when its lease ends, others can acquire the
-// lock. Unlock never deletes their lock, but they may have worked at the same time.
+// A Lock is a distributed lock stored at the key lock:{name}. Each Lock
+// represents a single holder, so a call made while another is in progress
+// returns ErrBusy without contacting Redis.
+//
+// A holder must not assume that it is alone, because another process can
+// acquire the lock once the lease expires. Unlock never deletes that process's
+// lock, but the two may have worked at the same time.
 type Lock struct {
 	client redis.UniversalClient
 	name   string
-	busy   sync.Mutex // locked while a call runs
-	token  string     // of this acquisition; empty when not held
+	busy   sync.Mutex // locked while a call is in progress
+	token  string     // identifies this acquisition; empty when not held
 }
 
-// acquire creates the key with our token and its lease, unless the key
-// exists. With GET, SET returns the value that the key had before.
+// acquire creates the key with our token and a lease, unless the key
+// exists. The GET option makes SET return the key's previous value.
 func (l *Lock) acquire(
 	ctx context.Context, token string, ttl time.Duration,
 ) (bool, error) {
 	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
 		"NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) { // the key was free, and is ours now
+	if errors.Is(err, redis.Nil) { // the key was free and is now ours
 		return true, nil
 	}
-	// Stage 4 fixes this: a process that is refused cannot wait.
+	// Stage 4 fixes this: a process cannot wait for a busy lock.
 	return owner == token, err // a key with our token is ours
 }
 
-// release compares the token and deletes the key in one step. It returns
-// how many keys it deleted: 1 or 0.
+// release compares the token and deletes the key in one atomic step. It
+// returns the number of keys deleted (1 or 0).
 func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	keys := []string{key(l.name)}
-	return unlockScript.Run(ctx, l.client, keys, token).Int64() // unlock.lua
+	// The script is in unlock.lua.
+	return unlockScript.Run(ctx, l.client, keys, token).Int64()
 }
 
-// New returns a Lock that is not held. TryLock reports invalid arguments.
+// New returns an unlocked Lock for the given name. Invalid arguments are
+// reported later, by TryLock.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
-// process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis. After an error
-// of Redis the key may exist without a holder, for one ttl. TryLock needs Redis 7.0.
-// It does not check how long the reply took: the lease may have ended when it returns true.
+// TryLock tries once to acquire the lock for ttl, rounded down to whole
+// milliseconds. It returns false if another process holds the lock. It requires
+// Redis 7.0.
+//
+// It returns ErrInvalid if an argument is invalid and ErrHeld if this Lock
+// already holds the lock. It also fails if ctx is done or Redis returns an
+// error. After a Redis error, the key may exist without a holder for one ttl.
+//
+// TryLock does not check how long the reply took, so the lease may already have
+// expired when it returns true.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -79,8 +91,12 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return taken, nil
 }
 
-// Unlock deletes the key if it has our token. ErrNotHeld: it does not, or the client sent the
-// script twice. After an error of ctx or Redis the lock still counts as held: call Unlock again.
+// Unlock deletes the key if it contains our token and returns ErrNotHeld
+// otherwise. It also returns ErrNotHeld if the client sends the script twice,
+// because the first one has already deleted the key.
+//
+// If ctx is done or Redis returns an error, the lock still counts as held, so
+// call Unlock again.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy

@@ -23,9 +23,10 @@ func TestContract(t *testing.T) {
 	}, embedded.InBubble)
 }
 
-// Unlock never deletes the lock of B, whichever of its commands A is paused before.
+// Unlock never deletes B's lock, no matter which of its commands A is paused
+// before.
 func TestUnlockKeepsOthersLockAfterPause(t *testing.T) {
-	for commands := range 3 { // the number that A sends before the pause
+	for commands := range 3 { // how many A sends before the pause
 		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 			client := connect()
 			wire := contract.NewWire(t, client)
@@ -37,7 +38,8 @@ func TestUnlockKeepsOthersLockAfterPause(t *testing.T) {
 			pause := wire.Hold()
 			done := make(chan error, 1)
 			go func() { done <- a.Unlock(context.Background()) }()
-			time.Sleep(101 * time.Millisecond) // the lease of A ends, if it is still held
+			// A's lease expires, unless A has already released the lock.
+			time.Sleep(101 * time.Millisecond)
 			take(t, b, time.Second)
 			pause.Go()
 			if err := <-done; err != nil {
@@ -48,7 +50,7 @@ func TestUnlockKeepsOthersLockAfterPause(t *testing.T) {
 	}
 }
 
-// After a restart or SCRIPT FLUSH, the server does not know the script.
+// After a restart or SCRIPT FLUSH, the server no longer has the script cached.
 func TestUnlockReloadsScript(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		client := connect()
@@ -63,7 +65,8 @@ func TestUnlockReloadsScript(t *testing.T) {
 				require.NoError(t, connect().ScriptFlush(t.Context()).Err())
 			}
 		}
-		require.Equal(t, []int{2, 1, 2}, sent) // only EVALSHA if the server knows the script
+		// Once the server has cached the script, a single EVALSHA is enough.
+		require.Equal(t, []int{2, 1, 2}, sent)
 		require.Zero(t, client.Exists(t.Context(), "lock:{order}").Val())
 	})
 }

@@ -12,8 +12,8 @@ import (
 	blocking "redislocklab/stage4_blocking"
 )
 
-// sell calls work with the lock "stock", whose lease is 10 seconds. It waits
-// for the lock for at most wait.
+// sell calls work while holding the lock "stock", with a 10-second lease.
+// It gives up if the lock is not free within wait.
 func sell(
 	ctx context.Context, client *redis.Client,
 	wait time.Duration, work func() error,
@@ -24,14 +24,15 @@ func sell(
 	if err := lock.Lock(waitCtx, 10*time.Second); err != nil {
 		return err
 	}
-	defer func() { // also after a panic, and even if ctx has ended
+	defer func() { // runs even after a panic or if ctx is cancelled
 		err = errors.Join(err, lock.Unlock(context.WithoutCancel(ctx)))
 	}()
 	return work()
 }
 
 func Example() {
-	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
+	// An embedded server lets this example run without Redis.
+	server, err := miniredis.Run()
 	if err != nil {
 		panic(err)
 	}
@@ -46,7 +47,8 @@ func Example() {
 		return nil
 	}
 	fmt.Println("A:", sell(ctx, client, time.Minute, work))
-	fmt.Println("B:", sell(ctx, client, time.Minute, work)) // A has released the lock
+	// B succeeds because A has released the lock.
+	fmt.Println("B:", sell(ctx, client, time.Minute, work))
 
 	client.Set(ctx, "lock:{stock}", "another process", time.Minute)
 	fmt.Println("C:", sell(ctx, client, 100*time.Millisecond, work))

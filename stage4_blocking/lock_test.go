@@ -33,7 +33,7 @@ func TestUnlockKeepsOthersLock(t *testing.T) {
 		client := connect()
 		a, b := blocking.New(client, "order"), blocking.New(client, "order")
 		take(t, a, 100*time.Millisecond)
-		time.Sleep(101 * time.Millisecond) // the lease of A ends
+		time.Sleep(101 * time.Millisecond) // A's lease expires
 		take(t, b, time.Second)
 		require.ErrorIs(t, a.Unlock(t.Context()), blocking.ErrNotHeld)
 		require.NoError(t, b.Unlock(t.Context()))
@@ -53,7 +53,7 @@ func TestScriptsAreReloaded(t *testing.T) {
 	})
 }
 
-// If the script fails, it has not acquired the lock.
+// A script that fails must not have acquired the lock.
 func TestQueueKeyOfWrongType(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		client := connect()

@@ -15,7 +15,7 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// Stages 4 and 5 share the code that waits, so these tests run on both.
+// Stages 4 and 5 share their waiting code, so these tests run on both.
 
 const lease = time.Second
 
@@ -25,7 +25,7 @@ type waitingLock interface {
 	locks.Waiter
 }
 
-// queueTest is a Redis server and one of the two stages.
+// A queueTest combines a Redis server with one of the two stages.
 type queueTest struct {
 	stage   locks.Subject
 	connect func() redis.UniversalClient
@@ -45,7 +45,7 @@ func (q queueTest) lock(client redis.UniversalClient) waitingLock {
 	return q.stage.New(client, "order").(waitingLock)
 }
 
-// holder returns a lock that is held, with its own client.
+// holder returns a held lock that has its own client.
 func (q queueTest) holder(t *testing.T, ttl time.Duration) waitingLock {
 	t.Helper()
 	l := q.lock(q.connect())
@@ -61,7 +61,8 @@ type waiter struct {
 	done   chan error
 }
 
-// startWaiter starts a process that waits, and returns when it is blocked at the end of the queue.
+// startWaiter starts a waiter and returns once it is blocked at the back of the
+// queue.
 func (q queueTest) startWaiter(t *testing.T, ttl time.Duration) *waiter {
 	client := q.connect()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -71,7 +72,8 @@ func (q queueTest) startWaiter(t *testing.T, ttl time.Duration) *waiter {
 	return w
 }
 
-// acquired reports whether the waiter has acquired the lock, without advancing the clock.
+// acquired reports whether the waiter has acquired the lock, without advancing
+// the clock.
 func acquired(t *testing.T, w *waiter) bool {
 	t.Helper()
 	synctest.Wait()
@@ -84,14 +86,15 @@ func acquired(t *testing.T, w *waiter) bool {
 	}
 }
 
-// requireAcquired requires that the waiter has acquired the lock, and releases it.
+// requireAcquired checks that the waiter has acquired the lock and then
+// releases it.
 func requireAcquired(t *testing.T, w *waiter) {
 	t.Helper()
 	require.True(t, acquired(t, w))
 	require.NoError(t, w.Unlock(t.Context()))
 }
 
-// The queue has a TTL, and is deleted when its last waiter leaves.
+// The queue has a TTL and is deleted when its last waiter leaves.
 func TestQueueIsDeleted(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
 		client := q.connect()
@@ -110,8 +113,8 @@ func TestQueueIsDeleted(t *testing.T) {
 	})
 }
 
-// The waiter that was woken is paused. The next one tries again when the old lease has expired,
-// and acquires the lock.
+// If the woken waiter is paused, the next one retries when the old lease
+// expires and acquires the lock.
 func TestPausedWaiterDoesNotBlockOthers(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
 		holder := q.holder(t, lease)
@@ -133,7 +136,7 @@ func TestPausedWaiterDoesNotBlockOthers(t *testing.T) {
 func TestWaiterCancelledAfterWakeUpReleases(t *testing.T) {
 	pauses := []func(*contract.Wire) *contract.Stop{
 		(*contract.Wire).Hold,      // after the wake-up, before its request
-		(*contract.Wire).HoldReply, // after Redis granted the lock, before the reply
+		(*contract.Wire).HoldReply, // after the grant, before its reply
 	}
 	for _, pauseOf := range pauses {
 		inBothStages(t, func(t *testing.T, q queueTest) {
@@ -151,7 +154,8 @@ func TestWaiterCancelledAfterWakeUpReleases(t *testing.T) {
 	}
 }
 
-// The release and the cancellation happen at the same time, so either can reach the first waiter first.
+// The release and the cancellation happen at the same time, so either can reach
+// the first waiter first.
 func TestWaiterCancelledDuringUnlock(t *testing.T) {
 	for range 50 {
 		inBothStages(t, func(t *testing.T, q queueTest) {
@@ -168,7 +172,7 @@ func TestWaiterCancelledDuringUnlock(t *testing.T) {
 	}
 }
 
-// A newcomer acquires the lock before the waiter that was woken, which then waits again.
+// If a newcomer acquires the lock first, the woken waiter goes back to waiting.
 func TestNewcomerBeforeWaiter(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
 		holder := q.holder(t, lease)

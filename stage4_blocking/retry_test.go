@@ -16,9 +16,10 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// Tests of a waiter that is not woken and has to try again by itself.
+// These tests cover waiters that are not woken and have to retry on their own.
 
-// A waiter tries again every ten seconds, in case its wake-up was lost, and not more often.
+// A waiter retries every ten seconds in case its wake-up was lost, but no more
+// often than that.
 func TestWaiterRetryInterval(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
 		holder := q.holder(t, time.Minute)
@@ -32,7 +33,7 @@ func TestWaiterRetryInterval(t *testing.T) {
 	})
 }
 
-// After a crash of the holder, the waiters try again one after the other, in the order of the queue.
+// After the holder crashes, the waiters retry one at a time in queue order.
 func TestWaitersRetryInOrder(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
 		client := q.connect()
@@ -50,15 +51,16 @@ func TestWaitersRetryInOrder(t *testing.T) {
 	})
 }
 
-// If Redis is reachable again before the wait ends, the error of Lock does not mention the outage.
+// If Redis is reachable again before the wait is over, Lock's error does not
+// mention the outage.
 func TestResolvedErrorIsNotReported(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
 		holder := q.holder(t, time.Minute)
 		w := q.startWaiter(t, time.Minute)
 		w.wire.Cut()
-		time.Sleep(11 * time.Second) // it tries without a reply
+		time.Sleep(11 * time.Second) // the waiter retries and gets no reply
 		w.wire.Mend()
-		time.Sleep(time.Second) // and receives a reply
+		time.Sleep(time.Second) // now it gets one
 		w.cancel()
 		err := <-w.done
 		require.ErrorIs(t, err, context.Canceled)
@@ -67,7 +69,8 @@ func TestResolvedErrorIsNotReported(t *testing.T) {
 	})
 }
 
-// A waiter does not delete a key of another program that never expires, and tries once in each TTL.
+// If another program set the key without a TTL, a waiter leaves it alone and
+// retries once per TTL.
 func TestKeyWithoutTTL(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
 		client := q.connect()
@@ -84,25 +87,29 @@ func TestKeyWithoutTTL(t *testing.T) {
 	})
 }
 
-// A waiter with a short TTL joins the queue and leaves it. The queue must last for the waiter with the
-// long TTL, because the holder renews its lease and can release the lock later than expected.
+// A waiter with a short TTL joins the queue and leaves again. The queue must
+// still last long enough for the waiter with the long TTL, because the holder
+// renews its lease and may release the lock later than expected.
 func TestQueueKeepsTheLongestTTL(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		q := queueTest{simulations.Stages()[4], connect}
 		holder := q.holder(t, lease)
-		for range 20 { // so that the waiter with the long TTL tries again 20ms after the lease has ended
+		// These entries delay the long-TTL waiter's retry until 20ms after the
+		// lease expires.
+		for range 20 {
 			require.NoError(t, connect().RPush(t.Context(), queue, "dead").Err())
 		}
 		long, short := q.startWaiter(t, 60*lease), q.startWaiter(t, 2*time.Millisecond)
 		short.cancel()
-		time.Sleep(lease + 10*time.Millisecond) // no waiter has tried again yet
+		time.Sleep(lease + 10*time.Millisecond) // no waiter has retried yet
 		require.NoError(t, holder.Unlock(t.Context()))
 		requireAcquired(t, long) // woken by the release
 	})
 }
 
-// If the user may not use Pub/Sub channels, waiters are not woken. A waiter then polls after each
-// tenth of its TTL, or every second if that is sooner, and Unlock still succeeds.
+// If the user lacks permission for Pub/Sub channels, waiters are not woken.
+// They poll instead, every tenth of their TTL or every second if that is
+// sooner, and Unlock still succeeds.
 func TestWithoutPermissionForPubSub(t *testing.T) {
 	intervals := map[time.Duration]time.Duration{lease: lease / 10, time.Minute: time.Second, time.Hour: time.Second}
 	for ttl, interval := range intervals {
@@ -115,7 +122,7 @@ func TestWithoutPermissionForPubSub(t *testing.T) {
 func testPolling(t *testing.T, stage locks.Subject, ttl, interval time.Duration) {
 	server := embedded.New()
 	defer server.Close()
-	defer time.Sleep(time.Second) // lets the goroutines of go-redis end
+	defer time.Sleep(time.Second) // lets go-redis's goroutines exit
 	client := server.Connect()
 	defer client.Close()
 	q := queueTest{stage, func() redis.UniversalClient { return client }}
@@ -129,10 +136,12 @@ func testPolling(t *testing.T, stage locks.Subject, ttl, interval time.Duration)
 	})
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
-	_, err := server.Push(queue, "a waiter that cannot subscribe") // so that Unlock sends PUBLISH
+	// An entry in the queue makes Unlock send PUBLISH.
+	_, err := server.Push(queue, "a waiter that cannot subscribe")
 	require.NoError(t, err)
 
-	const work = 2*time.Second + time.Millisecond // the release comes just after a poll
+	// The release comes just after a poll.
+	const work = 2*time.Second + time.Millisecond
 	released := make(chan error, 1)
 	time.AfterFunc(work, func() { released <- holder.Unlock(context.Background()) })
 	start := time.Now()

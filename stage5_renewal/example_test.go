@@ -12,7 +12,7 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// buildReport calls work, which must stop when its context ends.
+// buildReport calls work, which must stop when its context is cancelled.
 func buildReport(
 	ctx context.Context, client *redis.Client,
 	work func(context.Context) error,
@@ -21,7 +21,7 @@ func buildReport(
 	return renewal.WithLock(ctx, client, "report", ttl, wait, work)
 }
 
-// tryReport also reports whether work finished, which err cannot tell.
+// tryReport also reports whether work finished, which err cannot tell you.
 func tryReport(
 	ctx context.Context, client *redis.Client,
 	work func(context.Context) error,
@@ -35,7 +35,8 @@ func tryReport(
 }
 
 func ExampleWithLock() {
-	server, err := miniredis.Run() // an embedded server, so that this runs without Redis
+	// An embedded server lets this example run without Redis.
+	server, err := miniredis.Run()
 	if err != nil {
 		panic(err)
 	}
@@ -50,7 +51,8 @@ func ExampleWithLock() {
 		return nil
 	}
 	fmt.Println("A:", buildReport(ctx, client, work))
-	fmt.Println("B:", buildReport(ctx, client, work)) // A has released the lock
+	// B succeeds because A has released the lock.
+	fmt.Println("B:", buildReport(ctx, client, work))
 
 	err = buildReport(ctx, client, func(context.Context) error {
 		server.Del("lock:{report}") // as in a failover

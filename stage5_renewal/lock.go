@@ -1,19 +1,21 @@
-// Package renewal is stage 5: a watchdog renews the lease, and reports its loss.
+// Package renewal implements stage 5, in which a watchdog renews the lease and
+// tells the holder if the lock is lost.
 //
-// The watchdog is renewLoop in renew.go. It calls extend, below, every third of the TTL, and
-// cancels Context before the lease can end. Waiting works as in stage 4.
+// The watchdog is renewLoop in renew.go. It calls extend every third of the TTL
+// and cancels Context before the lease can expire. Waiting works as in stage 4.
 //
 // To use the lock, call WithLock.
 //
 // # How long WithLock can take
 //
-// The wait includes the time that requests take, so a wait that is shorter
-// than a round trip never acquires the lock. If the server is unresponsive,
-// WithLock returns when the wait is over or ctx is cancelled. With a wait of 0,
-// only ctx and the client's timeouts limit the attempt.
+// The wait includes the time spent on requests, so a wait shorter than one
+// round trip never acquires the lock. If the server is unresponsive, WithLock
+// returns when the wait expires or ctx is cancelled. With a wait of 0, only ctx
+// and the client's timeouts limit the attempt.
 //
-// The release after the work ignores ctx, and only the client's timeouts limit
-// it. The optional part of lesson 5 has the times for the default options.
+// The release that follows the work ignores ctx and is limited only by the
+// client's timeouts. The optional part of lesson 5 lists the resulting times
+// for the default options.
 package renewal
 
 import (
@@ -27,32 +29,36 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
-// another call on it is running returns ErrBusy and sends nothing.
+// A Lock is a distributed lock stored at the key lock:{name}. Each Lock
+// represents a single holder, so a call made while another is in progress
+// returns ErrBusy without contacting Redis.
 //
-// A holder must NOT assume that its next write is safe because Context has not ended. The
-// process can be paused between the check and the write, and Context can take some
-// milliseconds to end after that. Only the store can refuse a late write.
-// A waiter must NOT assume that it is next: a newcomer can acquire the lock first.
+// A holder must not assume that its next write is safe just because Context is
+// not done yet. The process can be paused between the check and the write, and
+// Context may not be cancelled until a few milliseconds after it resumes. Only
+// the data store can reject a late write.
+//
+// A waiter must not assume that it is next, because a newcomer can acquire the
+// lock first.
 type Lock struct {
 	client   redis.UniversalClient
 	name     string
-	busy     sync.Mutex // locked while a call runs
+	busy     sync.Mutex // locked while a call is in progress
 	state    lockState
-	lease    *leaseInfo // the current acquisition, unless the state is idle
+	lease    *leaseInfo // the current acquisition, unless state is idle
 	watchdog atomic.Pointer[watchdog]
 }
 
-// extend renews the lease, and reports whether the key still had our token. The watchdog
-// calls it while the lock is held: see renewLoop.
+// extend renews the lease and reports whether the key still contained our
+// token. The watchdog calls it while the lock is held (see renewLoop).
 func (l *Lock) extend(ctx context.Context, lease *leaseInfo) (bool, error) {
 	keys := []string{key(l.name)}
 	return extendScript.Run(ctx, l.client, keys, lease.token, lease.ttl.Milliseconds()).Bool()
 }
 
-// request runs lock.lua once. It returns 0 if the lock is ours now, and
-// otherwise when to try again. A waiter that is subscribed also joins the
-// queue of waiters that Unlock wakes.
+// request runs lock.lua once. It returns 0 if the lock is now ours, or else how
+// long to wait before retrying. A subscribed waiter also joins the queue so
+// that Unlock can wake it.
 func (l *Lock) request(
 	ctx context.Context, lease *leaseInfo, subscribed bool,
 ) (retryIn time.Duration, err error) {
@@ -67,8 +73,9 @@ func (l *Lock) request(
 	return time.Duration(ms) * time.Millisecond, explainLPOS(err)
 }
 
-// release deletes the key if it is ours, leaves the queue, and stores a receipt, which lasts
-// as long as the client may send this again: one TTL, and at least a second.
+// release deletes the key if it is ours, leaves the queue and stores a receipt.
+// The receipt lasts for one TTL (at least a second), which covers the time in
+// which the client may resend the script.
 func (l *Lock) release(ctx context.Context, lease *leaseInfo) (deleted int64, err error) {
 	limit := max(lease.ttl, time.Second)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
@@ -77,9 +84,9 @@ func (l *Lock) release(ctx context.Context, lease *leaseInfo) (deleted int64, er
 	return reply.Int64()
 }
 
-// wait sends requests until the lock is ours. In between, it sleeps until
-// a release wakes it, until the holder's lease has ended (a crashed holder
-// wakes no waiter), or until ctx ends.
+// wait sends requests until the lock is ours. Between requests, it sleeps
+// until a release wakes it, the holder's lease expires (a crashed holder
+// wakes no one), or ctx is done.
 func (l *Lock) wait(ctx context.Context, lease *leaseInfo) (bool, error) {
 	wakeUps := l.newSubscription(lease)
 	defer wakeUps.close()
@@ -92,7 +99,7 @@ func (l *Lock) wait(ctx context.Context, lease *leaseInfo) (bool, error) {
 			return true, nil
 		case err == nil: // another process holds it
 			retryIn = retry.afterRefusal(retryIn, wakeUps.subscribed)
-		default: // the request failed: give up, or try again soon
+		default: // the request failed, so give up or retry soon
 			if giveUp := retry.afterFailure(started, err); giveUp {
 				return false, err
 			}
@@ -106,64 +113,80 @@ func (l *Lock) wait(ctx context.Context, lease *leaseInfo) (bool, error) {
 	}
 }
 
-// leaseInfo describes one acquisition, from before the first attempt until the release.
+// leaseInfo describes one acquisition, from just before the first attempt until
+// the release.
 type leaseInfo struct {
-	token   string
-	ttl     time.Duration         // in whole milliseconds, as sent
-	sent    time.Time             // just before the last request, or the last successful renewal
-	lastErr atomic.Pointer[error] // why a waiter has no reply from Redis; nil after a reply
+	token string
+	ttl   time.Duration // in whole milliseconds, as sent to Redis
+	// sent is the time just before the last request or the last successful
+	// renewal was sent.
+	sent time.Time
+	// lastErr is the error from a waiter's last request, or nil if Redis
+	// answered it.
+	lastErr atomic.Pointer[error]
 
-	// busyUntil is when the other holder's lease expires, if Redis's latest
-	// reply was that the lock is held. WithLock reads it.
+	// busyUntil is when the other holder's lease expires. It is set only if
+	// Redis's latest reply said that the lock is held. WithLock reads it.
 	busyUntil atomic.Pointer[time.Time]
 
-	// abandoned is true after Lock has given up and sent a release. That can still arrive, and
-	// would delete a new key with the same token.
+	// abandoned is set once Lock has given up and sent a release. That release
+	// may still arrive and would delete a new key with the same token.
 	abandoned bool
 }
 
-// New returns a Lock that is not held. TryLock and Lock report invalid arguments.
+// New returns an unlocked Lock for the given name. Invalid arguments are
+// reported later, by TryLock and Lock.
 //
-// Use a separate client for locks, with the default options of go-redis. While other commands
-// keep all connections of a client busy, no lock can be renewed or released.
+// Give locks their own client, with go-redis's default options. If other
+// commands keep all of a client's connections busy, it cannot renew or release
+// a lock.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock and renews it every third of ttl. It returns false if another process
-// holds it. Errors: ErrInvalid, ErrHeld, ErrLost if the lease has ended before it returns, or that
-// of ctx or Redis. After ErrLost or an error of Redis the lock may be ours: TryLock again, or Unlock.
-// The second call never shortens a lease that the first one has acquired.
+// TryLock tries once to acquire the lock. If it succeeds, a watchdog renews the
+// lease every ttl/3. It returns false if another process holds the lock.
+//
+// It returns ErrInvalid if an argument is invalid, ErrHeld if this Lock already
+// holds the lock, and ErrLost if the lease expires before it can return. It
+// also fails if ctx is done or Redis returns an error.
+//
+// After ErrLost or a Redis error, the lock may be ours. Call TryLock again to
+// find out, or call Unlock. A second TryLock never shortens a lease that the
+// first one acquired.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return l.acquire(ctx, ttl, l.try)
 }
 
-// Lock waits for the lock and acquires it like TryLock. The wait ends with ctx, and only ctx
-// limits its time. Errors: those of TryLock.
+// Lock is like TryLock but blocks until it acquires the lock or ctx is done. It
+// has no timeout of its own and returns the same errors as TryLock.
 //
-// If a request fails or its reply comes after the lease has expired, Lock tries
-// again. It gives up once at least three requests in a row have failed and one
-// ttl has passed since the first. That includes the replies LOADING, READONLY,
-// CLUSTERDOWN, MASTERDOWN and NOREPLICAS. If Redis rejects the first request
-// for another reason, such as a wrong password, Lock gives up at once.
+// If a request fails or its reply arrives after the lease has expired, Lock
+// retries. It gives up once at least three requests in a row have failed and
+// one ttl has passed since the first. The replies LOADING, READONLY,
+// CLUSTERDOWN, MASTERDOWN and NOREPLICAS count as such failures. If Redis
+// rejects the first request for another reason, such as a wrong password, Lock
+// gives up immediately.
 //
-// A request can last as long as the client's timeouts allow, by default five
-// seconds or more. If ctx is cancelled after a failed request, Lock joins both
-// errors. It returns ErrLost if the lease expires during a pause just before
-// it returns.
+// A request can take as long as the client's timeouts allow, which by default
+// is five seconds or more. If ctx is cancelled after a failed request, Lock
+// joins both errors. It returns ErrLost if the process is paused just before
+// Lock returns and the lease expires in the meantime.
 //
-// When Lock gives up, or acquires the lock after ctx has ended, it tries once to release the key.
-// If this release is lost, or overtaken on the network, the key stays for one ttl.
-// If its subscription hangs, Lock gets no wake-up, and notices a release within ten seconds.
+// If Lock gives up or acquires the lock after ctx is done, it tries once to
+// release the key. If that release is lost or overtaken on the network, the key
+// remains for one ttl. If its subscription hangs, Lock is not woken but still
+// notices a release within ten seconds.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	_, err := l.acquire(ctx, ttl, l.orAbandon(l.wait))
 	return err
 }
 
-// Context returns the context for the work. It ends with cause ErrLost
-// before the lease can end, or at the next renewal if the key was deleted,
-// and with cause ErrNotHeld at Unlock. While the lock is not held, the
-// context that Context returns has already ended.
+// Context returns the context in which to do the work. If the lock is lost,
+// the context is cancelled with cause ErrLost before the lease can expire,
+// or at the next renewal if the key was deleted. Unlock cancels it with
+// cause ErrNotHeld. If the lock is not held, Context returns a cancelled
+// context.
 func (l *Lock) Context() context.Context {
 	if w := l.watchdog.Load(); w != nil {
 		return w.ctx
@@ -171,11 +194,15 @@ func (l *Lock) Context() context.Context {
 	return notHeldContext
 }
 
-// Unlock stops the watchdog, and deletes the key if it has our token; otherwise it returns
-// ErrNotHeld. It joins ErrLost if Context had ended with that cause. It works even if ctx has
-// ended; the client's timeouts limit it, or one ttl while a Cluster moves the key. After an
-// error of Redis the lock still counts as held: call Unlock again. Redis remembers a release
-// for one ttl: a second call, or a resent script, gets the same answer.
+// Unlock stops the watchdog and deletes the key if it contains our token.
+// Otherwise it returns ErrNotHeld. If Context was already cancelled with
+// ErrLost, the result includes ErrLost.
+//
+// Unlock works even if ctx is done. It is limited only by the client's
+// timeouts, or by one ttl while a Cluster is moving the key. After a Redis
+// error, the lock still counts as held, so call Unlock again. Redis remembers a
+// release for one ttl, so a second call or a resent script gets the same
+// answer.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy
@@ -185,7 +212,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 		return ErrNotHeld
 	}
 	var lost error
-	if w := l.watchdog.Load(); w != nil { // there is none after a failed attempt
+	if w := l.watchdog.Load(); w != nil { // nil after a failed attempt
 		lost = w.stop()
 	}
 	l.state = releasing
@@ -200,7 +227,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	return lost
 }
 
-// acquire makes the attempt, which is l.try or l.wait, and stores the new state.
+// acquire runs attempt (l.try or l.wait) and records the new state.
 func (l *Lock) acquire(ctx context.Context, ttl time.Duration, attempt attemptFunc) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy

@@ -35,7 +35,7 @@ func TestScriptsAreReloaded(t *testing.T) {
 		for range 2 {
 			take(t, l, ttl)
 			require.NoError(t, client.ScriptFlush(t.Context()).Err())
-			time.Sleep(2 * ttl) // for several renewals
+			time.Sleep(2 * ttl) // long enough for several renewals
 			require.NoError(t, l.Context().Err())
 			require.NoError(t, client.ScriptFlush(t.Context()).Err())
 			require.NoError(t, l.Unlock(t.Context()))
@@ -43,7 +43,7 @@ func TestScriptsAreReloaded(t *testing.T) {
 	})
 }
 
-// The reply to TryLock arrives after the lease has ended.
+// The reply to TryLock arrives after the lease has expired.
 func TestReplyAfterTheLease(t *testing.T) {
 	for _, late := range []time.Duration{ttl - ttl/200, 2 * ttl} {
 		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
@@ -55,7 +55,7 @@ func TestReplyAfterTheLease(t *testing.T) {
 			require.ErrorIs(t, err, renewal.ErrLost)
 			require.False(t, taken)
 			require.Error(t, l.Context().Err())
-			take(t, l, ttl) // the key is still ours, or has expired
+			take(t, l, ttl) // the key is still ours or has expired
 			require.NoError(t, l.Unlock(t.Context()))
 		})
 	}

@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// watchdog renews one lease until it is stopped or the lease is lost.
+// A watchdog renews one lease until it is stopped or the lease is lost.
 type watchdog struct {
-	ctx    context.Context // the result of Lock.Context
+	ctx    context.Context // returned by Lock.Context
 	cancel context.CancelCauseFunc
 	start  *time.Timer   // starts renewLoop
-	done   chan struct{} // closed when renewLoop has ended, or will never start
+	done   chan struct{} // closed once renewLoop returns or can't start
 }
 
-// startWatchdog starts renewLoop when the first renewal is due, so short
-// work needs no goroutine. The watchdog keeps the values of ctx, but not
-// its end, which limited only the wait.
+// startWatchdog schedules renewLoop for when the first renewal is due, so
+// short work needs no goroutine. The watchdog keeps ctx's values but
+// ignores its cancellation, because ctx limits only the wait.
 func (l *Lock) startWatchdog(
 	ctx context.Context, lease *leaseInfo,
 ) *watchdog {
@@ -29,10 +29,10 @@ func (l *Lock) startWatchdog(
 	return w
 }
 
-// renewLoop renews the lease now, and then every third of its TTL. It
-// cancels w.ctx, the holder's context, as soon as the lock is lost.
+// renewLoop renews the lease immediately and then every third of its TTL.
+// It cancels w.ctx, the holder's context, as soon as the lock is lost.
 func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
-	// This timer ends the context even if Redis never replies.
+	// This timer cancels the context even if Redis never replies.
 	lose := func() { w.cancel(ErrLost) }
 	expiry := time.AfterFunc(time.Until(lease.validUntil()), lose)
 	defer expiry.Stop()
@@ -51,10 +51,10 @@ func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
 				lose()
 			case lease.grant(reply.sent): // the new lease is valid
 				expiry.Reset(time.Until(lease.validUntil()))
-			default: // the reply came after the new lease had ended
+			default: // the new lease expired before the reply arrived
 				lose()
 			}
-		case <-w.ctx.Done(): // the lock is released or lost
+		case <-w.ctx.Done(): // the lock was released or lost
 			return
 		}
 	}
@@ -67,8 +67,8 @@ type renewalReply struct {
 	err      error
 }
 
-// renewOnce sends one renewal. Its time limit is the end of the current lease, and not the end
-// of the lease that it requests.
+// renewOnce sends one renewal. Its deadline is the expiry of the current lease,
+// not of the lease that it requests.
 func (l *Lock) renewOnce(ctx context.Context, lease *leaseInfo, validUntil time.Time, replies chan<- renewalReply) {
 	limited, cancel := context.WithDeadline(ctx, validUntil)
 	defer cancel()
@@ -80,8 +80,9 @@ func (l *Lock) renewOnce(ctx context.Context, lease *leaseInfo, validUntil time.
 	}
 }
 
-// stop ends the watchdog, and returns ErrLost if the lock was lost before. It does not wait for a
-// command that is still running: without the token in Redis, that renews nothing.
+// stop stops the watchdog and returns ErrLost if the lock was already lost. It
+// does not wait for a renewal in flight, which has no effect once our token is
+// gone from Redis.
 func (w *watchdog) stop() error {
 	w.cancel(ErrNotHeld)
 	if w.start.Stop() {
@@ -94,18 +95,18 @@ func (w *watchdog) stop() error {
 	return nil
 }
 
-// validUntil counts the lease from before the command was sent, so that
-// it ends here before it ends in Redis. One percent is reserved for clocks
-// that run at different speeds.
+// validUntil returns when the lease expires. It counts from before the
+// command was sent, so the lease expires here before it does in Redis. It
+// also subtracts one percent to allow for clock drift.
 func (lease *leaseInfo) validUntil() time.Time {
 	return lease.sent.Add(lease.ttl - lease.ttl/100)
 }
 
-// valid reports whether a lease that Redis has granted still lasts.
+// valid reports whether the lease that Redis granted is still in effect.
 func (lease *leaseInfo) valid() bool { return time.Now().Before(lease.validUntil()) }
 
-// grant records a lease that was requested at sent, and reports whether the latest one is still
-// valid. Replies can arrive in another order than the requests were sent.
+// grant records a lease that was requested at time sent and reports whether the
+// newest lease is still valid. Replies can arrive out of order.
 func (lease *leaseInfo) grant(sent time.Time) bool {
 	if sent.After(lease.sent) {
 		lease.sent = sent
@@ -113,13 +114,13 @@ func (lease *leaseInfo) grant(sent time.Time) bool {
 	return lease.valid()
 }
 
-// ErrLost is the cause with which Context is cancelled when the lease could
-// not be renewed. TryLock and Lock return it if the lease expired before they
-// could return. From WithLock, it means that another process may have worked
-// at the same time. It says nothing about whether the work finished.
+// ErrLost is the cause with which Context is cancelled when the lease could not
+// be renewed. TryLock and Lock return it if the lease expired before they could
+// return. When WithLock returns it, another process may have worked at the same
+// time. It says nothing about whether the work finished.
 var ErrLost = errors.New("lock: lost, the lease could not be kept")
 
-// notHeldContext is the Context of a Lock that is not held.
+// notHeldContext is what Context returns when the lock is not held.
 var notHeldContext = func() context.Context {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	cancel(ErrNotHeld)

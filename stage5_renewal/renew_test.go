@@ -15,8 +15,8 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// holder returns a held lock and its wire, which can delay or cut the connection. The scripts are
-// loaded, so that a renewal is one command.
+// holder returns a held lock and its wire, which can delay or cut the
+// connection. The scripts are preloaded so that each renewal is one command.
 func holder(t *testing.T, connect func() redis.UniversalClient) (*renewal.Lock, *contract.Wire) {
 	client := connect()
 	l := renewal.New(client, "order")
@@ -46,7 +46,7 @@ func TestRenewalEveryThird(t *testing.T) {
 	})
 }
 
-// One renewal, or only its reply, is lost. The next one succeeds.
+// After a renewal or its reply is lost, the next renewal succeeds.
 func TestRenewalAfterFailure(t *testing.T) {
 	for _, fail := range []func(*contract.Wire){(*contract.Wire).Cut, (*contract.Wire).LoseReply} {
 		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
@@ -61,7 +61,8 @@ func TestRenewalAfterFailure(t *testing.T) {
 	}
 }
 
-// Context ends one percent before the lease, which counts from before its command was sent.
+// Context is cancelled one percent before the lease expires, counting from
+// before the command was sent.
 func TestContextEndsBeforeTheLease(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		l, wire := holder(t, connect)
@@ -79,7 +80,8 @@ func TestContextEndsBeforeTheLease(t *testing.T) {
 	})
 }
 
-// The reply to a renewal is slow, and the lease still counts from before the request.
+// Even if the reply to a renewal is slow, the lease counts from before the
+// request.
 func TestLeaseCountsFromTheRequest(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		l, wire := holder(t, connect)
@@ -87,7 +89,7 @@ func TestLeaseCountsFromTheRequest(t *testing.T) {
 		stop := wire.HoldReply()
 		<-stop.Reached
 		sent := time.Now()
-		wire.Cut() // for the next renewals
+		wire.Cut() // the next renewals fail
 		time.Sleep(ttl / 2)
 		stop.Go()
 		<-lease.Done()
@@ -113,15 +115,15 @@ func TestTTLIsTruncated(t *testing.T) {
 	})
 }
 
-// The reply to a renewal arrives after Context has ended with ErrLost. The lock stays lost, although
-// Redis renewed it.
+// The reply to a renewal arrives after Context was cancelled with ErrLost. The
+// lock stays lost even though Redis renewed it.
 func TestLateReplyDoesNotRestoreTheLock(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		l, wire := holder(t, connect)
 		lease := l.Context()
 		stop := wire.HoldReply()
 		<-stop.Reached
-		wire.Cut() // for the next renewals
+		wire.Cut() // the next renewals fail
 		<-lease.Done()
 		stop.Go()
 		synctest.Wait()
@@ -134,7 +136,7 @@ func TestLateReplyDoesNotRestoreTheLock(t *testing.T) {
 	})
 }
 
-// A renewal takes longer than a third of the lease, but not as long as the lease.
+// A renewal takes more than a third of the lease but less than all of it.
 func TestSlowRenewal(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		l, wire := holder(t, connect)
@@ -148,8 +150,9 @@ func TestSlowRenewal(t *testing.T) {
 	})
 }
 
-// The reply to TryLock takes most of the lease. The rest is enough for a renewal, because that is sent a
-// third after the request, and not a third after its reply.
+// The reply to TryLock uses up most of the lease. There is still time to renew,
+// because the renewal is due a third of the TTL after the request, not after
+// its reply.
 func TestRenewalAfterSlowReply(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		client := connect()
@@ -183,7 +186,7 @@ func (d *deadlines) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
 	}
 }
 
-// A renewal must end before the current lease does.
+// A renewal must time out before the current lease expires.
 func TestDeadlineOfRenewal(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		client, d := connect(), &deadlines{}
@@ -191,7 +194,9 @@ func TestDeadlineOfRenewal(t *testing.T) {
 		granted := time.Now()
 		take(t, l, ttl)
 		client.AddHook(d)
-		time.Sleep(ttl/3 + time.Millisecond) // EVALSHA and EVAL, because the server does not know the script
+		// The first renewal sends both EVALSHA and EVAL, because the server has
+		// not cached the script.
+		time.Sleep(ttl/3 + time.Millisecond)
 		time.Sleep(ttl / 3)
 		require.NoError(t, l.Unlock(t.Context()))
 		first := granted.Add(ttl - ttl/100)
@@ -202,8 +207,8 @@ func TestDeadlineOfRenewal(t *testing.T) {
 	})
 }
 
-// The connection of a renewal is dead, so its reply never arrives. The next renewals use other connections, and Unlock
-// does not wait for the first one.
+// A renewal is sent on a dead connection, so its reply never arrives. Later
+// renewals use other connections, and Unlock does not wait for the first one.
 func TestDeadConnection(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		l, wire := holder(t, connect)
@@ -224,7 +229,8 @@ func TestDeadConnection(t *testing.T) {
 	})
 }
 
-// The replies to two renewals arrive in the wrong order. The later lease must still count.
+// The replies to two renewals arrive out of order. The later lease must still
+// count.
 func TestOvertakenReplyDoesNotShortenTheLease(t *testing.T) {
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		l, wire := holder(t, connect)

@@ -15,7 +15,7 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// droppingConn loses everything that is written to it while silent is set.
+// A droppingConn discards everything written to it while silent is set.
 type droppingConn struct {
 	net.Conn
 	silent *atomic.Bool
@@ -28,8 +28,9 @@ func (c droppingConn) Write(data []byte) (int, error) {
 	return c.Conn.Write(data)
 }
 
-// The lesson states these times. The client has go-redis's default timeouts and
-// retries, and one open connection. The server still accepts new connections.
+// The lesson quotes these times. The client has one open connection and uses
+// go-redis's default timeouts and retries. The server still accepts new
+// connections.
 func TestUnresponsiveServer(t *testing.T) {
 	for _, test := range []struct {
 		name       string
@@ -45,7 +46,7 @@ func TestUnresponsiveServer(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				server := embedded.New()
 				defer server.Close()
-				defer time.Sleep(time.Minute) // lets the goroutines of go-redis end
+				defer time.Sleep(time.Minute) // lets go-redis's goroutines exit
 				var silent atomic.Bool
 				client := redis.NewClient(&redis.Options{
 					Addr: "127.0.0.1:0", // never dialled

@@ -12,9 +12,9 @@ import (
 var (
 	// ErrNotAcquired is returned by WithLock if another process held the lock
 	// when Redis last replied. A waiter can sleep for ten seconds between
-	// requests, so the lock may have become free since, or Redis may have
-	// failed. The work was not called, unless the error is the work's own, as
-	// from a nested WithLock.
+	// requests, so the lock may have become free or Redis may have failed since
+	// then. The work was not called, unless the work itself returned this
+	// error, for example from a nested WithLock.
 	ErrNotAcquired = errors.New("lock: not acquired, another process holds it")
 	// ErrNotReleased is returned by WithLock if the release fails. The lock is
 	// no longer renewed, so it expires by itself. The error says nothing about
@@ -22,10 +22,10 @@ var (
 	ErrNotReleased = errors.New("lock: not released")
 )
 
-// WithLock calls work while it holds the lock, and returns work's error.
-// work must stop when its context is cancelled. WithLock waits for the lock
-// for at most wait; 0 means one attempt. If the lock was still busy when
-// Redis last replied, it returns ErrNotAcquired.
+// WithLock calls work while holding the lock and returns work's error. work
+// must stop when its context is cancelled. The wait argument limits how
+// long WithLock waits for the lock; 0 means a single attempt. If the lock
+// was still busy when Redis last replied, it returns ErrNotAcquired.
 //
 // If the lock is lost or the release fails, WithLock joins work's error
 // with ErrLost or ErrNotReleased. Neither says whether the work finished.
@@ -50,7 +50,8 @@ func WithLock(
 	return work(workCtx)
 }
 
-// acquireWithin returns nil if the lock is ours.
+// acquireWithin tries to acquire the lock within wait and returns nil if it
+// succeeds.
 func (l *Lock) acquireWithin(ctx context.Context, ttl, wait time.Duration) (err error) {
 	switch {
 	case wait < 0:
@@ -60,7 +61,9 @@ func (l *Lock) acquireWithin(ctx context.Context, ttl, wait time.Duration) (err 
 	default:
 		err = l.acquireOrWait(ctx, ttl, wait)
 	}
-	if errors.Is(err, ErrLost) { // from WithLock, that would mean that the work was started
+	// WithLock must not return ErrLost here, because callers would conclude
+	// that the work had started.
+	if errors.Is(err, ErrLost) {
 		return errors.Join(errLateReply, ctx.Err())
 	}
 	return err
@@ -89,7 +92,7 @@ func (l *Lock) acquireOrWait(ctx context.Context, ttl, wait time.Duration) error
 	return ErrNotAcquired
 }
 
-// noteReply records what a request has revealed about the other holder.
+// noteReply records what a reply revealed about the other holder.
 func (lease *leaseInfo) noteReply(retryIn time.Duration, err error) {
 	if err != nil {
 		lease.busyUntil.Store(nil)
@@ -98,9 +101,9 @@ func (lease *leaseInfo) noteReply(retryIn time.Duration, err error) {
 	}
 }
 
-// isKnownToBeBusy reports whether Redis has said that another process holds the lock, and has
-// neither failed nor fallen silent since. A waiter asks again when the other lease ends, and
-// Redis gets a second to reply.
+// isKnownToBeBusy reports whether Redis said that another process holds the
+// lock and has neither failed nor stopped responding since. A waiter asks again
+// when the other lease expires, and Redis then has one second to reply.
 func (l *Lock) isKnownToBeBusy() bool {
 	if l.lease == nil { // nothing was sent
 		return false
@@ -109,13 +112,14 @@ func (l *Lock) isKnownToBeBusy() bool {
 	return until != nil && time.Since(*until) < time.Second
 }
 
-// releaseAfterWork unlocks, even if ctx has ended, and returns what the result means for the work.
+// releaseAfterWork releases the lock even if ctx is done, and translates the
+// result into the error that WithLock reports.
 func (l *Lock) releaseAfterWork(ctx context.Context) error {
 	err := l.Unlock(ctx)
 	switch {
-	case l.state == releasing: // err also has ErrLost if the lock was lost before
+	case l.state == releasing: // err includes ErrLost if the lock was lost
 		return fmt.Errorf("%w: %w", ErrNotReleased, err)
-	case err != nil: // the watchdog has lost the lock, or the key was gone before it noticed
+	case err != nil: // the lock was lost, whether or not the watchdog noticed
 		return ErrLost
 	}
 	return nil

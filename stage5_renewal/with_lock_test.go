@@ -19,12 +19,12 @@ const wait = 5 * ttl / 2
 
 var errWork = errors.New("the work has failed")
 
-// call is one call of WithLock, and what can happen to it.
+// A call lets a test interfere with one call to WithLock.
 type call struct {
 	t        *testing.T
-	cancel   context.CancelFunc    // ends the caller's context
-	wire     *contract.Wire        // between WithLock and Redis
-	observer redis.UniversalClient // of another process
+	cancel   context.CancelFunc    // cancels the caller's context
+	wire     *contract.Wire        // sits between WithLock and Redis
+	observer redis.UniversalClient // belongs to another process
 }
 
 func (c call) occupy(lease time.Duration) {
@@ -42,9 +42,12 @@ var badDay = []struct {
 	name   string
 	wait   time.Duration
 	before func(c call)
-	work   func(c call, ctx context.Context) error // nil: it must not be called
-	want   []error                                 // of those in results, exactly these
-	took   time.Duration                           // at most; 0: no time passes
+	// work is nil if WithLock must not call it.
+	work func(c call, ctx context.Context) error
+	// want lists exactly those errors in results that the call must return.
+	want []error
+	// took is the longest the call may take; 0 means that no time passes.
+	took time.Duration
 }{
 	{name: "the work succeeds", work: succeeds},
 	{name: "the work fails", work: func(call, context.Context) error { return errWork }, want: []error{errWork}},
@@ -223,7 +226,7 @@ func TestClosedClientIsNoBusyLock(t *testing.T) {
 		defer server.Close()
 		require.NoError(t, server.Set(lockKey, "another process"))
 		client := server.Connect()
-		defer time.Sleep(5 * time.Second) // lets the goroutines of go-redis end
+		defer time.Sleep(5 * time.Second) // lets go-redis's goroutines exit
 		time.AfterFunc(ttl, func() { _ = client.Close() })
 		err := renewal.WithLock(t.Context(), client, "order", ttl, wait, untilItsContextEnds)
 		require.ErrorIs(t, err, redis.ErrClosed)
@@ -246,7 +249,8 @@ func TestWorkHasTheDeadlineOfTheCaller(t *testing.T) {
 	})
 }
 
-// Finished and unfinished work can give the same errors, but the lesson's tryReport tells them apart.
+// Finished and unfinished work can produce the same errors, but the lesson's
+// tryReport tells them apart.
 func TestCallerKeepsTheResultOfItsWork(t *testing.T) {
 	faults := map[error]func(c call){
 		renewal.ErrLost:        func(c call) { c.observer.Del(c.t.Context(), "lock:{report}") },

@@ -68,7 +68,7 @@ B> working
 A> resumes
 if errors.Is(err, redis.Nil) { // the key is gone
 
-// Stage 3 fixes this gap: our lease can end between GET and DEL.
+// Stage 3 fixes this gap: our lease can expire between GET and DEL.
 return l.client.Del(ctx, key(l.name)).Result() [A DEL]
 }
 `, text)

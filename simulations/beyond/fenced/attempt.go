@@ -6,17 +6,20 @@ import (
 	"fmt"
 )
 
-// attemptFunc tries to acquire a lease, and reports whether it did. It is try or wait.
+// An attemptFunc tries to acquire a lease and reports whether it succeeded. The
+// two implementations are try and wait.
 type attemptFunc func(ctx context.Context, lease *leaseInfo) (bool, error)
 
-// try is the attempt of TryLock: one request, which does not join the queue.
+// try implements TryLock. It sends a single request and does not join the
+// queue.
 func (l *Lock) try(ctx context.Context, lease *leaseInfo) (bool, error) {
 	retryIn, err := l.request(ctx, lease, false)
 	return err == nil && retryIn == 0, err
 }
 
-// orAbandon is for callers that do not unlock after an error. If the attempt fails, it tries once
-// to release a key that may be ours. If ctx has ended, attemptAsync does that.
+// orAbandon wraps attempt for callers that do not call Unlock after an error.
+// If the attempt fails, the key may still be ours, so the wrapper tries once to
+// release it. If ctx is done, it leaves that to attemptAsync.
 func (l *Lock) orAbandon(attempt attemptFunc) attemptFunc {
 	return func(ctx context.Context, lease *leaseInfo) (bool, error) {
 		taken, err := attempt(ctx, lease)
@@ -28,9 +31,10 @@ func (l *Lock) orAbandon(attempt attemptFunc) attemptFunc {
 	}
 }
 
-// attemptAsync makes the attempt in its own goroutine, because a context does not interrupt
-// a command that has been sent. The caller returns when ctx ends, and a lock that is
-// acquired after that is released. The result is the next state of the Lock.
+// attemptAsync runs attempt and returns the Lock's next state. It returns as
+// soon as ctx is done. Cancelling a context does not interrupt a command that
+// was already sent, so the attempt runs in its own goroutine, which releases
+// the lock if it acquires it too late.
 func (l *Lock) attemptAsync(ctx context.Context, lease *leaseInfo, attempt attemptFunc) (lockState, error) {
 	type result struct {
 		taken bool
@@ -56,8 +60,9 @@ func (l *Lock) attemptAsync(ctx context.Context, lease *leaseInfo, attempt attem
 	}
 }
 
-// stateAfter returns the state and the error after an attempt. It checks the lease again just
-// before the call returns, because the process can have been paused since the reply.
+// stateAfter returns the state and error that result from an attempt. It checks
+// the lease once more just before the call returns, because the process may
+// have been paused since the reply arrived.
 func stateAfter(lease *leaseInfo, taken bool, err error) (lockState, error) {
 	switch {
 	case err != nil:
@@ -70,7 +75,8 @@ func stateAfter(lease *leaseInfo, taken bool, err error) (lockState, error) {
 	return held, nil
 }
 
-// gaveUp returns the error of ctx, joined with that of the last request if it failed.
+// gaveUp wraps ctx.Err(). If the last request failed, it joins that request's
+// error too.
 func gaveUp(ctx context.Context, lease *leaseInfo) error {
 	err := fmt.Errorf("lock: gave up: %w", ctx.Err())
 	if lastErr := lease.lastErr.Load(); lastErr != nil {

@@ -7,9 +7,10 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// run runs a script with several keys, and returns its reply and when it was last sent. While a
-// Cluster moves the keys to another node, Redis does not execute the script, and run repeats it.
-// It gives up when ctx ends, and after limit.
+// run runs a script that uses several keys. It returns the reply and the time
+// at which the script was last sent. Redis Cluster refuses such a script while
+// it is moving the keys to another node, so run retries until ctx is done or
+// limit has elapsed.
 func (l *Lock) run(
 	ctx context.Context, limit time.Duration, script *redis.Script, keys []string, args ...any,
 ) (reply *redis.Cmd, sent time.Time) {
@@ -25,13 +26,14 @@ func (l *Lock) run(
 		case <-ctx.Done():
 		}
 		if ctx.Err() != nil || !time.Now().Before(end) {
-			return reply, sent // the error of the reply says why
+			return reply, sent // the reply's error explains why
 		}
 	}
 }
 
-// slotMoves reports whether err is the reply to a script whose keys are moving. A Cluster client
-// also returns a redirection, if it has used up its attempts before.
+// slotMoves reports whether err means that the script's keys are moving to
+// another node. That includes a redirection, which a Cluster client returns
+// once it has used up its own attempts.
 func (l *Lock) slotMoves(err error) bool {
 	_, cluster := l.client.(*redis.ClusterClient)
 	redirection := redis.HasErrorPrefix(err, "MOVED") || redis.HasErrorPrefix(err, "ASK")

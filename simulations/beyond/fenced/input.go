@@ -11,27 +11,31 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// This file checks the arguments before anything is sent, and explains the error of an old server. It is
-// identical in every stage.
+// This file validates arguments before anything is sent to Redis and explains
+// the error that an old server returns. It is identical in every stage.
 
 var (
-	// ErrNotHeld is returned when this *Lock does not hold the lock, or lost it before Unlock.
+	// ErrNotHeld is returned when this Lock does not hold the lock or lost it
+	// before Unlock was called.
 	ErrNotHeld = errors.New("lock: not held")
-	// ErrHeld is returned when this *Lock holds the lock already. Call Unlock first, even if the
-	// lease has ended.
+	// ErrHeld is returned when this Lock already holds the lock. Call Unlock
+	// first, even if the lease has expired.
 	ErrHeld = errors.New("lock: already held by this *Lock, Unlock it first")
-	// ErrBusy is returned when another call on this *Lock is running. One *Lock is one holder.
+	// ErrBusy is returned when another call on this Lock is in progress. A Lock
+	// represents a single holder.
 	ErrBusy = errors.New("lock: another call on this *Lock is running")
-	// ErrInvalid is returned when the name is empty or has braces, the TTL is under 1ms, or the
-	// client is nil, a redis.Ring or a redis.MultiDBClient.
+	// ErrInvalid is returned when the name is empty or contains braces, when
+	// the TTL is under 1ms, or when the client is nil, a redis.Ring or a
+	// redis.MultiDBClient.
 	ErrInvalid = errors.New("lock: invalid input")
 )
 
-// key returns the key of the lock. The braces are a Cluster hash tag: all keys with the
-// same tag are on the same node.
+// key returns the lock's Redis key. The braces form a hash tag, which makes
+// Redis Cluster store all keys with the same tag on the same node.
 func key(name string) string { return "lock:{" + name + "}" }
 
-// checkInput returns an error that wraps ErrInvalid, or the error of ctx if it has ended.
+// checkInput returns an error wrapping ErrInvalid if an argument is invalid, or
+// one wrapping ctx.Err() if ctx is already done.
 func checkInput(ctx context.Context, client redis.UniversalClient, name string, ttl time.Duration) error {
 	switch {
 	case name == "":
@@ -54,7 +58,8 @@ func checkContext(ctx context.Context) error {
 	return nil
 }
 
-// explain names the version that a server needs if it does not know a command of the lock.
+// explain adds the required Redis version to err if the server is too old to
+// understand the lock's command.
 func explain(err error) error {
 	if redis.HasErrorPrefix(err, "syntax error") {
 		return fmt.Errorf("lock: SET with NX and GET needs Redis 7.0: %w", err)
@@ -62,14 +67,16 @@ func explain(err error) error {
 	return err
 }
 
-// checkClientType rejects a nil client, and one with which two processes could hold the lock on
-// different servers. It does not look into your own type that wraps a client.
+// checkClientType rejects a nil client and any client that could let two
+// processes hold the lock on different servers. It cannot see through a wrapper
+// type of your own.
 func checkClientType(client redis.UniversalClient) error {
 	value := reflect.Indirect(reflect.ValueOf(client))
 	if !value.IsValid() {
 		return fmt.Errorf("%w: the client is nil", ErrInvalid)
 	}
-	if value.Type().String() == "redis.AutoPipeliner" { // it sends through the client in this field
+	// An AutoPipeliner sends its commands through another client.
+	if value.Type().String() == "redis.AutoPipeliner" {
 		if inner := value.FieldByName("pipeliner"); inner.Kind() == reflect.Interface && !inner.IsNil() {
 			value = reflect.Indirect(inner.Elem())
 		}
@@ -80,8 +87,9 @@ func checkClientType(client redis.UniversalClient) error {
 	return nil
 }
 
-// choosesItsServer reports whether a type is a client of go-redis that turns to another server if
-// it cannot reach one. It compares names, because only go-redis 9.24 and later have MultiDBClient.
+// choosesItsServer reports whether the named type is a go-redis client that
+// switches to another server when one is unreachable. It compares names because
+// MultiDBClient exists only in go-redis 9.24 and later.
 func choosesItsServer(pkgPath, name string) bool {
 	return pkgPath == reflect.TypeFor[redis.Ring]().PkgPath() && (name == "Ring" || name == "MultiDBClient")
 }

@@ -1,15 +1,15 @@
--- lock.lua: acquire the lock, or return when to try again.
--- KEYS[1] the lock, KEYS[2] the queue of waiters,
--- KEYS[3] the counter of acquisitions.
--- ARGV[1] our token, ARGV[2] the TTL in milliseconds,
--- ARGV[3] 1 if we are subscribed, so that we can join the queue.
--- Returns 0 and our fencing token if the lock is ours, and otherwise in
--- how many milliseconds to try again.
+-- lock.lua: acquire the lock or say when to try again.
+-- KEYS[1] is the lock and KEYS[2] is the queue of waiters.
+-- KEYS[3] counts the acquisitions.
+-- ARGV[1] is our token and ARGV[2] is the TTL in milliseconds.
+-- ARGV[3] is 1 if we are subscribed and can therefore join the queue.
+-- It returns 0 and our fencing token if the lock is ours, or else the
+-- number of milliseconds to wait before retrying.
 local ttl = tonumber(ARGV[2])
 local owner = redis.call('GET', KEYS[1])
--- The key is ours already if an earlier reply was lost.
+-- The key may already be ours if an earlier reply was lost.
 if not owner or owner == ARGV[1] then
-  -- Leave the queue first: if that fails, the lock is not acquired.
+  -- Leave the queue first, so that an error here acquires nothing.
   redis.call('LREM', KEYS[2], 0, ARGV[1])
   local fence = tonumber(owner and redis.call('GET', KEYS[3]) or redis.call('INCR', KEYS[3]))
   if not fence or fence >= 2^53 then -- above that, Lua cannot distinguish neighbouring numbers
@@ -23,7 +23,7 @@ if not owner or owner == ARGV[1] then
 end
 
 local left = redis.call('PTTL', KEYS[1])
-if left < 0 then -- a key of another program, without a lease
+if left < 0 then -- another program set the key without a TTL
   left = ttl
 end
 local ahead = 0 -- how many waiters are ahead of us
@@ -32,11 +32,11 @@ if ARGV[3] == '1' then
   if not ahead then -- we are not in the queue yet
     ahead = redis.call('RPUSH', KEYS[2], ARGV[1]) - 1
   end
-  -- The queue expires, so that crashed waiters leave no key behind.
+  -- The queue has a TTL so that crashed waiters leave no key behind.
   if redis.call('PTTL', KEYS[2]) < left + ttl then
     redis.call('PEXPIRE', KEYS[2], left + ttl)
   end
 end
--- When the lease has ended, the waiters try one millisecond apart.
+-- Once the lease expires, the waiters retry one millisecond apart.
 local retryIn = left + 1 + ahead
 return {retryIn}

@@ -7,39 +7,40 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// maxSleep limits the delay if a wake-up is lost, for example because the waiter that received
-// it has crashed.
+// maxSleep bounds the delay when a wake-up is lost, for example because the
+// waiter that received it crashed.
 const maxSleep = 10 * time.Second
 
-// minFailures is how many requests in a row must fail before a waiter gives up. A single request
-// can take longer than the TTL, for example on a dead connection, and the next one can still work.
+// minFailures is the number of consecutive requests that must fail before a
+// waiter gives up. A single request can take longer than the TTL, for example
+// on a dead connection, even though the next one would succeed.
 const minFailures = 3
 
-// retryPolicy decides when a waiter that is not woken sends its next request, and when it
-// gives up.
+// A retryPolicy decides when a waiter sends its next request if nothing wakes
+// it, and when it gives up.
 type retryPolicy struct {
 	lease        *leaseInfo
-	retried      bool      // the latest request is not the first one
-	failures     int       // how many requests have failed since Redis last found the lock held
-	failingSince time.Time // when the first of them was sent
+	retried      bool      // whether an earlier request was sent
+	failures     int       // failed requests since the last refusal
+	failingSince time.Time // when the first of those was sent
 }
 
-// afterRefusal returns the delay after a request that found the lock held. retryIn is the delay
-// that lock.lua has suggested.
+// afterRefusal returns how long to sleep after a request found the lock held.
+// retryIn is the delay that lock.lua suggested.
 func (p *retryPolicy) afterRefusal(retryIn time.Duration, subscribed bool) time.Duration {
 	p.retried = true
 	p.failures = 0
 	p.lease.lastErr.Store(nil)
-	if !subscribed { // not yet, or it is not permitted: no release wakes us
+	if !subscribed { // no release can wake us (yet), so poll
 		retryIn = min(retryIn, p.lease.ttl/10, time.Second)
 	}
 	return min(retryIn, maxSleep)
 }
 
-// afterFailure records a request that failed or whose reply came after the
-// lease had expired, and reports whether the waiter should give up. Lock's
-// comment has the rules. If the waiter goes on, its next request finds out
-// whether Redis executed this one.
+// afterFailure records a request that failed or whose reply arrived after the
+// lease had expired. It reports whether the waiter should give up, following
+// the rules documented on Lock. If the waiter continues, its next request
+// reveals whether Redis executed this one.
 func (p *retryPolicy) afterFailure(started time.Time, err error) (giveUp bool) {
 	if p.failures == 0 {
 		p.failingSince = started
@@ -52,15 +53,15 @@ func (p *retryPolicy) afterFailure(started time.Time, err error) (giveUp bool) {
 	return rejected || exhausted || errors.Is(err, redis.ErrClosed)
 }
 
-// isTemporary reports whether err is a reply that Redis gives only for a
-// while, such as during a restart or a failover.
+// isTemporary reports whether err is a transient Redis error, such as those
+// returned during a restart or a failover.
 func isTemporary(err error) bool {
 	return redis.IsLoadingError(err) || redis.IsReadOnlyError(err) ||
 		redis.IsClusterDownError(err) || redis.IsMasterDownError(err) ||
 		redis.IsNoReplicasError(err)
 }
 
-// retryDelay is the time between a failed command and its repetition.
+// retryDelay returns how long to wait before retrying a failed command.
 func retryDelay(ttl time.Duration) time.Duration {
 	return min(ttl/10, 100*time.Millisecond)
 }

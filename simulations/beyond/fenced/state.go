@@ -4,13 +4,15 @@ package fenced
 type lockState int
 
 const (
-	// idle: the key is not ours. The next attempt uses a new token.
+	// idle means that the key is not ours. The next attempt uses a new token.
 	idle lockState = iota
-	// unsure: an attempt failed, but the key may be ours. The next attempt uses the same token
-	// to find out, unless the lease is abandoned, and Unlock deletes the key.
+	// unsure means that an attempt failed but the key may be ours anyway. The
+	// next attempt reuses the token to find out, unless the lease was
+	// abandoned. Unlock deletes the key if it is ours.
 	unsure
-	// held: Redis has granted the lock, and Unlock has not been called.
+	// held means that Redis granted the lock and Unlock has not been called.
 	held
-	// releasing: Unlock has failed, so the key may still be ours. Call Unlock again.
+	// releasing means that Unlock failed, so the key may still be ours. The
+	// caller should call Unlock again.
 	releasing
 )

@@ -7,19 +7,23 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// subscription is the Pub/Sub channel on which unlock.lua wakes one waiter. The first sleep
-// opens it, so a process that finds the lock free does not subscribe.
+// A subscription listens on the Pub/Sub channel that unlock.lua uses to wake
+// one waiter. The first call to sleep opens it, so a process that finds the
+// lock free never subscribes.
 //
-// It needs a connection of its own, which can hang while requests still work. So other goroutines
-// open and close it, and the waiter never waits for them.
+// It needs its own connection, which can hang even while requests succeed. For
+// that reason, it is opened and closed by other goroutines, which the waiter
+// never waits for.
 type subscription struct {
 	client  redis.UniversalClient
 	channel string
-	cancel  context.CancelFunc // ends receive; nil before the first sleep
+	cancel  context.CancelFunc // stops receive; nil before the first sleep
 
-	// events receives the confirmation of the subscription, and then one message per wake-up.
+	// events receives the subscription's confirmation and then one message per
+	// wake-up.
 	events chan any
-	// subscribed must be true before the waiter joins the queue, or it could miss its wake-up.
+	// subscribed must be true before the waiter joins the queue, or the waiter
+	// could miss its wake-up.
 	subscribed bool
 }
 
@@ -27,9 +31,9 @@ func (l *Lock) newSubscription(lease *leaseInfo) *subscription {
 	return &subscription{client: l.client, channel: key(l.name) + ":" + lease.token}
 }
 
-// sleep returns when the waiter is woken, when its next request is due, or
-// when ctx ends. The subscription's confirmation wakes the waiter, too,
-// because the lock may have been released before it.
+// sleep blocks until the waiter is woken, its next request is due, or ctx
+// is done. The subscription's confirmation also wakes the waiter, because
+// the lock may have been released before it arrived.
 func (s *subscription) sleep(ctx context.Context, due time.Time) error {
 	s.listen(ctx)
 	if !time.Now().Before(due) {
@@ -47,8 +51,9 @@ func (s *subscription) sleep(ctx context.Context, due time.Time) error {
 	return ctx.Err()
 }
 
-// listen subscribes at its first call. Later calls look for the confirmation, because on a
-// slow network every request is overdue, and sleep never waits for an event.
+// listen subscribes the first time it is called. Later calls check for the
+// confirmation, because on a slow network every request is already overdue and
+// sleep never gets to wait for an event.
 func (s *subscription) listen(ctx context.Context) {
 	if s.cancel == nil {
 		ctx, s.cancel = context.WithCancel(context.WithoutCancel(ctx))
@@ -59,7 +64,8 @@ func (s *subscription) listen(ctx context.Context) {
 	}
 }
 
-// receive subscribes, and passes the events on until ctx ends or the client is closed.
+// receive subscribes and forwards events until ctx is done or the client is
+// closed.
 func (s *subscription) receive(ctx context.Context) {
 	defer close(s.events)
 	pubsub := s.client.Subscribe(ctx, s.channel)
@@ -72,7 +78,7 @@ func (s *subscription) receive(ctx context.Context) {
 	}
 }
 
-// close ends the subscription, and returns at once.
+// close cancels the subscription without waiting for it to shut down.
 func (s *subscription) close() {
 	if s.cancel != nil {
 		s.cancel()

@@ -25,38 +25,42 @@ import (
 var ErrNoDelex = errors.New("lock: the server has no DELEX, which gives the lock back" +
 	" (Redis has it since 8.4, Valkey since 9.2, Dragonfly since 1.37)")
 
-// Lock is the lock at lock:{name}. One *Lock is one holder: a call that starts while
-// another call on it is running returns ErrBusy and sends nothing.
-// A holder must NOT assume that it is alone: when its lease ends, others can acquire the
-// lock. Unlock never deletes their lock, but they may have worked at the same time.
+// A Lock is a distributed lock stored at the key lock:{name}. Each Lock
+// represents a single holder, so a call made while another is in progress
+// returns ErrBusy without contacting Redis.
+//
+// A holder must not assume that it is alone, because another process can
+// acquire the lock once the lease expires. Unlock never deletes that process's
+// lock, but the two may have worked at the same time.
 type Lock struct {
 	client redis.UniversalClient
 	name   string
-	busy   sync.Mutex // locked while a call runs
-	token  string     // of this acquisition; empty when not held
+	busy   sync.Mutex // locked while a call is in progress
+	token  string     // identifies this acquisition; empty when not held
 	delex  bool       // the server has this command
 }
 
-// acquire creates the key with our token and its lease, unless the key
-// exists. With GET, SET returns the value that the key had before.
+// acquire creates the key with our token and a lease, unless the key
+// exists. The GET option makes SET return the key's previous value.
 func (l *Lock) acquire(
 	ctx context.Context, token string, ttl time.Duration,
 ) (bool, error) {
 	owner, err := l.client.Do(ctx, "SET", key(l.name), token,
 		"NX", "PX", ttl.Milliseconds(), "GET").Text()
-	if errors.Is(err, redis.Nil) { // the key was free, and is ours now
+	if errors.Is(err, redis.Nil) { // the key was free and is now ours
 		return true, nil
 	}
 	return owner == token, err // a key with our token is ours
 }
 
-// release compares the token and deletes the key in one step. It returns
-// how many keys it deleted: 1 or 0.
+// release compares the token and deletes the key in one atomic step. It
+// returns the number of keys deleted (1 or 0).
 func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	return l.client.Do(ctx, "DELEX", key(l.name), "IFEQ", token).Int64()
 }
 
-// New returns a Lock that is not held. TryLock reports invalid arguments.
+// New returns an unlocked Lock for the given name. Invalid arguments are
+// reported later, by TryLock.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }

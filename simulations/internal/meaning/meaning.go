@@ -96,11 +96,11 @@ type script struct {
 // labScripts are the scripts of the lab's locks, by the SHA-1 of their text. So a copy needs no entry, and neither a script
 // that a reader has changed nor another one with the same name gets a meaning that may be wrong.
 var labScripts = map[string]script{
-	"e064ca3812f9c22ddbd5002a0d9e0f3e6606534c": {"stage3_lua/unlock.lua", oneOrZero(released, notOurs)},
-	"65cc77f41c9a1e7958bcad887568963716f41004": {"stage4_blocking/lock.lua", zeroOrWait},
-	"aa10df41d11221c874c100e21b7291b4509222c3": {"stage4_blocking/unlock.lua", oneOrZero(released, notOurs)},
-	"334d728da781c7c04a80097afe43246e43b92428": {"stage5_renewal/extend.lua", oneOrZero(renewed, notOurs)},
-	"3e4398d18a8e0c41878960a486b0e4a1d556449e": {"simulations/beyond/fenced/lock.lua", zeroOrWait},
+	"b48ac33d736e093911b1f1d1a09087cb5145b97f": {"stage3_lua/unlock.lua", oneOrZero(released, notOurs)},
+	"4635158f0ca447dbb30bbeeaab22c210bda9d3bb": {"stage4_blocking/lock.lua", zeroOrWait},
+	"fdbaa02c55265cbe12f4a93c45aded31ea7bd8f9": {"stage4_blocking/unlock.lua", oneOrZero(released, notOurs)},
+	"2db789b6f46c5ba57433e77dd75ce23400ac18cd": {"stage5_renewal/extend.lua", oneOrZero(renewed, notOurs)},
+	"eb26056098276d4d6f35ae5e0ecb6822d6c68467": {"simulations/beyond/fenced/lock.lua", zeroOrWait},
 	"b63fd922f86d7abebc625237079db62ebe4cfc60": {"simulations/beyond/quorum/lock.lua", oneOrZero(acquired, busy)},
 	"d2e8e22bc6445f385cb909862adcde3c1223242a": {"simulations/beyond/quorum/unlock.lua", oneOrZero(released, notOurs)},
 }

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// sleeping is stage 3 with a waiter that no release wakes.
+// sleeping extends stage 3 with a waiter that is never woken by a release.
 type sleeping struct{ base }
 
-// Lock sleeps until the holder's lease has ended, and then tries again.
+// Lock sleeps until the holder's lease expires and then tries again.
 func (l sleeping) Lock(ctx context.Context, ttl time.Duration) error {
 	for {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
@@ -20,7 +20,7 @@ func (l sleeping) Lock(ctx context.Context, ttl time.Duration) error {
 		}
 		select {
 		case <-time.After(max(left, time.Millisecond)):
-		case <-ctx.Done(): // the timeout has ended
+		case <-ctx.Done(): // the timeout expired
 			return ctx.Err()
 		}
 	}

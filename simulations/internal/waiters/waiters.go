@@ -1,5 +1,6 @@
-// Package waiters has the two short locks that lesson 4 shows and runs. They behave like the starter and the answer of
-// exercise 4, which a lesson cannot import, because the reader changes that folder.
+// Package waiters contains the two short locks that lesson 4 shows and runs.
+// They behave like exercise 4's starter and answer, which the lesson cannot
+// import because the reader edits that folder.
 package waiters
 
 import (
@@ -9,7 +10,8 @@ import (
 	lua "redislocklab/stage3_lua"
 )
 
-// Subjects returns the lock whose waiters only sleep, and the lock that wakes them.
+// Subjects returns two locks: one whose waiters only sleep, and one whose
+// release wakes them.
 func Subjects() []locks.Subject {
 	return []locks.Subject{
 		{Name: "sleeping", New: func(client redis.UniversalClient, name string) locks.Locker {
@@ -21,7 +23,8 @@ func Subjects() []locks.Subject {
 	}
 }
 
-// base is the lock of stage 3, with what a waiter needs to ask Redis about it.
+// base is stage 3's lock, plus the client and key that a waiter needs to query
+// Redis.
 type base struct {
 	locks.Locker
 	client redis.UniversalClient

@@ -18,7 +18,7 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// Lesson 4 shows this lock as correct.
+// Lesson 4 presents this lock as correct.
 func TestWakingHoldsInEveryInterleaving(t *testing.T) {
 	waking := Subjects()[1]
 	for _, race := range []string{"misdelete", "gc-pause", "handoff", "holder-crash"} {
@@ -37,7 +37,8 @@ func TestCommandsOfFiftyWaiters(t *testing.T) {
 	require.EqualValues(t, 101, one)
 }
 
-// commandsToServe counts the commands from the release of a holder until each of n waiters has had the lock.
+// commandsToServe counts the commands sent from the holder's release until each
+// of n waiters has had the lock.
 func commandsToServe(t *testing.T, subject locks.Subject, n int) int64 {
 	const ttl = 10 * time.Second
 	var commands atomic.Int64

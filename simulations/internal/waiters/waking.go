@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// waking is stage 3 with a release that wakes all waiters.
+// waking extends stage 3 with a release that wakes all waiters.
 type waking struct{ base }
 
-// Lock sleeps until a message arrives, and then tries again.
+// Lock sleeps until a message arrives and then tries again.
 func (l waking) Lock(ctx context.Context, ttl time.Duration) error {
 	subscription := l.client.Subscribe(ctx, l.key+":free")
 	defer subscription.Close()
-	// Redis confirms SUBSCRIBE with an event, so we try once more then:
-	// the holder may have unlocked just before we were listening.
+	// Redis confirms SUBSCRIBE with an event, which triggers another
+	// attempt in case the holder unlocked just before we were listening.
 	events := subscription.ChannelWithSubscriptions()
 	for {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
@@ -32,10 +32,10 @@ func (l waking) Lock(ctx context.Context, ttl time.Duration) error {
 	}
 }
 
-// Unlock releases the lock, even if ctx has ended, and wakes all waiters.
+// Unlock releases the lock and wakes all waiters, even if ctx is done.
 func (l waking) Unlock(ctx context.Context) error {
 	ctx = context.WithoutCancel(ctx)
-	if err := l.Locker.Unlock(ctx); err != nil { // Unlock of stage 3
+	if err := l.Locker.Unlock(ctx); err != nil { // stage 3's Unlock
 		return err
 	}
 	return l.client.Publish(ctx, l.key+":free", "").Err()
