@@ -9,20 +9,21 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// A process crashes during TryLock. A lock that sends two commands, one for the key and one for its
-// TTL, leaves a key that never expires if the process crashes between them: nobody can acquire the
-// lock again. One SET with NX and a TTL prevents that.
+// In crashBeforeExpire, a process crashes during TryLock. If the lock creates
+// the key and sets its TTL in separate commands, a crash between them leaves a
+// key that never expires, and the lock is blocked forever. A single SET with NX
+// and a TTL prevents this.
 var crashBeforeExpire = course.Race{
 	Scenario: world.Scenario{
 		Name:  course.CrashBeforeExpire,
-		What:  i18n.Mark("the process crashes between two commands of TryLock, or after the last"),
+		What:  i18n.Mark("the process crashes between TryLock's commands or after the last one"),
 		About: judge.NoOrphan,
 		Story: func(w *world.World) {
 			a, b := w.A, w.B
 			a.CrashSomewhere()
 			a.TryLock(ttl)
 			w.Advance(ttl + time.Second)
-			b.TryLock(ttl) // A's lease must have ended
+			b.TryLock(ttl) // A's lease must have expired by now
 			w.MustOwn(b)
 		},
 	},

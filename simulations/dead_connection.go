@@ -7,12 +7,14 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The other end of one connection has disappeared, and the client waits for a reply until its read timeout. The lease
-// ends before that. New connections work, so the lock can still renew the lease, and release the lock.
+// In deadConnection, the far end of one connection disappears. The client waits
+// for a reply until its read timeout, which is longer than the lease. New
+// connections still work, so the holder can use them to renew the lease and
+// release the lock.
 var deadConnection = course.Race{
 	Scenario: world.Scenario{
 		Name:   "dead-connection",
-		What:   i18n.Mark("Redis never replies on one connection of the holder"),
+		What:   i18n.Mark("Redis never replies on one of the holder's connections"),
 		About:  judge.Honest,
 		Renews: true,
 		Story: func(w *world.World) {
@@ -22,12 +24,14 @@ var deadConnection = course.Race{
 			w.MustOwn(a)
 			a.LoseRequest()
 			w.Advance(shortTTL * 9 / 10)
-			a.LoseRequest() // the first one still hangs, so a lock on several servers loses this one on another server
+			// The first request is still hanging, so a multi-server lock loses
+			// this one on a different server.
+			a.LoseRequest()
 			w.Advance(shortTTL * 3 / 10)
-			w.MustKeep(a) // the first lease is over
+			w.MustKeep(a) // the first lease has expired
 			w.Advance(shortTTL)
-			w.MustKeep(a)   // and so is each lease from before the second loss
-			a.LoseRequest() // this renewal still hangs at Unlock
+			w.MustKeep(a)   // so has every lease from before the second loss
+			a.LoseRequest() // this renewal is still hanging during Unlock
 			w.Advance(shortTTL / 2)
 			a.Unlock()
 			b.TryLock(shortTTL)
@@ -36,5 +40,7 @@ var deadConnection = course.Race{
 	},
 	Summary: i18n.Mark("one connection never replies"),
 	Cost:    course.LostEarly,
-	Breaks:  []string{"quorum"}, // its renewals wait for the previous command of their node, so each loss costs it one node
+	// The quorum lock's renewals wait for the previous command on the same
+	// node, so each lost request costs it a node.
+	Breaks: []string{"quorum"},
 }

@@ -9,13 +9,15 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The holder is paused during Unlock: between the check and the DEL, if these are two commands.
-// Meanwhile the lease ends and another process acquires the lock. The check was right, but the DEL
-// deletes the new holder's lock. Redis has to compare and delete in one step.
+// In gcPause, the holder is paused during Unlock, between the check and the DEL
+// if those are separate commands. Meanwhile, its lease expires and another
+// process acquires the lock. The check was correct at the time, but the DEL now
+// deletes the new holder's lock. To prevent this, Redis has to compare and
+// delete in one atomic step.
 var gcPause = course.Race{
 	Scenario: world.Scenario{
 		Name:  "gc-pause",
-		What:  i18n.Mark("the process is paused inside Unlock until its lease has ended"),
+		What:  i18n.Mark("the process is paused inside Unlock until its lease expires"),
 		About: judge.OwnerOnly,
 		Story: func(w *world.World) {
 			a, b := w.A, w.B

@@ -17,10 +17,10 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// pausedUnlockDeletes pauses A inside Unlock, just before the command that deletes the key. It reports whether that
-// command deletes B's lock.
+// pausedUnlockDeletes pauses A inside Unlock, just before the command that
+// deletes the key, and reports whether that command deletes B's lock.
 func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bool {
-	server := miniredis.RunT(t) // its clock moves only with FastForward
+	server := miniredis.RunT(t) // only FastForward advances its clock
 	clientA := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	clientB := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	defer clientA.Close()
@@ -42,7 +42,7 @@ func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bo
 			t.Logf("A is paused for 11s, before %s.", command)
 			acquiredByB, err = b.TryLock(t.Context(), 10*time.Second)
 			require.NoError(t, err)
-			t.Log("A's lease has ended. B acquires the lock.")
+			t.Log("A's lease has expired. B acquires the lock.")
 		}
 	}))
 
@@ -50,16 +50,16 @@ func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bo
 	require.True(t, acquiredByB, "B must acquire the lock during the pause")
 	if !server.Exists("lock:{order}") {
 		require.NoError(t, err)
-		t.Log("BUG: A resumes, and deletes B's lock.")
+		t.Log("BUG: A resumes and deletes B's lock.")
 		return true
 	}
 	require.ErrorContains(t, err, "not held")
-	t.Log("A resumes, and deletes nothing.")
+	t.Log("A resumes and deletes nothing.")
 	require.NoError(t, b.Unlock(t.Context()))
 	return false
 }
 
-// redisLock is what this test needs of a lock.
+// redisLock is the part of a lock's API that this test uses.
 type redisLock interface {
 	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 	Unlock(ctx context.Context) error
@@ -81,7 +81,8 @@ func (beforeCommand) ProcessPipelineHook(h redis.ProcessPipelineHook) redis.Proc
 	return h
 }
 
-// From stage 3 on, no pause can separate the comparison from the deletion.
+// From stage 3 on, the comparison and the deletion are one atomic step, so no
+// pause can come between them.
 func TestGCPause(t *testing.T) {
 	stages := []struct {
 		name    string
@@ -95,7 +96,8 @@ func TestGCPause(t *testing.T) {
 		{"stage5", func(c *redis.Client) redisLock { return renewal.New(c, "order") }, false},
 	}
 
-	// A stage that has the bug passes if the test reproduces it. With EXPECT=safe, it fails instead.
+	// A stage that has the bug passes if the test reproduces it. Set
+	// EXPECT=safe to make such a stage fail instead.
 	expect := os.Getenv("EXPECT")
 	require.Contains(t, []string{"", "safe"}, expect, "EXPECT must be safe, or empty")
 	for _, stage := range stages {
@@ -108,7 +110,7 @@ func TestGCPause(t *testing.T) {
 		} else {
 			t.Run(stage.name+"_is_safe", func(t *testing.T) {
 				if pausedUnlockDeletes(t, stage.newLock) {
-					t.Error("A has deleted B's lock.")
+					t.Error("A deleted B's lock.")
 				}
 			})
 		}

@@ -15,10 +15,12 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// These tests check when Lock gives up on a free lock, and what it leaves behind.
+// These tests check when Lock gives up on a free lock, and what it leaves
+// behind.
 
-// disturbRequests delays the first n commands that Redis executes, as a client does that resends them after a
-// timeout. Their reply is then replaced by err, unless that is nil.
+// disturbRequests delays the first n commands that Redis executes, like a
+// client that resends them after a timeout. If err is not nil, it replaces
+// their replies.
 func (p process) disturbRequests(n int64, delay time.Duration, err error) {
 	var executed atomic.Int64
 	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
@@ -37,7 +39,8 @@ func (p process) disturbRequests(n int64, delay time.Duration, err error) {
 	}))
 }
 
-// The delays are around the TTL, because no result may depend on a tie of the simulated clock.
+// The delays cluster around the TTL because no result may depend on a tie in
+// simulated time.
 func TestLockAsksThreeTimes(t *testing.T) {
 	const ttl = 3 * time.Second
 	for _, delay := range []time.Duration{ttl, ttl + time.Nanosecond, 5 * time.Second, time.Minute} {
@@ -57,7 +60,8 @@ func TestLockAsksThreeTimes(t *testing.T) {
 	}
 }
 
-// The release with which Lock gives up can arrive after the next acquisition.
+// The release that Lock sends when it gives up can arrive after the next
+// acquisition.
 func TestReleaseOfAnAbandonedWaitDeletesNoNewKey(t *testing.T) {
 	const ttl = time.Second
 	withEachLock(t, waitingLocks, ttl, func(t *testing.T, p process) {
@@ -95,7 +99,8 @@ type errorReply string
 func (e errorReply) Error() string { return string(e) }
 func (errorReply) RedisError()     {}
 
-// rejectFor makes Redis reply to every command with an error for the given time.
+// rejectFor makes Redis reply to every command with an error for the given
+// time.
 func (p process) rejectFor(d time.Duration, reply errorReply) {
 	until := time.Now().Add(d)
 	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {

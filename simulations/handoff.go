@@ -9,16 +9,18 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// Two processes wait, and each release must hand the lock to one of them. A waiter that is not woken
-// notices the free lock only at its next attempt, which may be late, or after a newcomer acquired it.
+// In handoff, two processes are waiting, and each release must hand the lock to
+// one of them. A waiter that is not woken notices the free lock only on its
+// next attempt, which may come late or after a newcomer has taken the lock.
 //
-// The waiters of the articles hold because a pause of 100ms between attempts is short enough. The article
-// does not name the duration; with 700ms they would break. B acquires the lock before C only because the
-// simulator schedules B first: these locks have no queue.
+// The articles' waiters pass because we let them sleep for only 100ms between
+// attempts. The article does not give a duration, and with 700ms they would
+// fail. These locks have no queue, so B acquires the lock before C only because
+// the simulator schedules B first.
 var handoff = course.Race{
 	Scenario: world.Scenario{
 		Name:  "handoff",
-		What:  i18n.Mark("two processes wait, and each release hands the lock to one"),
+		What:  i18n.Mark("two processes wait, and each release hands the lock to one of them"),
 		About: judge.BoundedWait,
 		Waits: true,
 		Story: func(w *world.World) {
@@ -44,5 +46,5 @@ var handoff = course.Race{
 	},
 	Summary: i18n.Mark("a release while others wait"),
 	Cost:    course.LateWait,
-	Breaks:  []string{"sleeping"}, // the first of the two short locks of lesson 4
+	Breaks:  []string{"sleeping"}, // the first of lesson 4's two short locks
 }

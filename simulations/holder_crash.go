@@ -9,8 +9,9 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The holder crashes, and the waiter acquires the lock when the lease ends. A crashed holder wakes
-// nobody, so a waiter that only listens for a wake-up waits for ever.
+// In holderCrash, the holder crashes, and the waiter must acquire the lock when
+// the lease expires. A crashed holder wakes no one, so a waiter that relies
+// only on a wake-up waits forever.
 var holderCrash = course.Race{
 	Scenario: world.Scenario{
 		Name:  "holder-crash",

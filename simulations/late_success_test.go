@@ -23,10 +23,12 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// No call of stage 4, stage 5 or fenced reports success after its lease has ended, or waits for a connection that hangs.
-// The tests of package quorum check the same for that lock.
+// These tests check that stage 4, stage 5 and fenced never report success after
+// the lease has expired and never wait for a hung connection. Package quorum
+// has equivalent tests for its lock.
 
-// withEachCall runs a test for TryLock and for Lock of every lock that checks its lease.
+// withEachCall runs a test for TryLock and for Lock of every lock that checks
+// its lease.
 func withEachCall(t *testing.T, variant any, test func(t *testing.T, p process, acquire func(context.Context) error)) {
 	withEachLock(t, waitingLocks, fmt.Sprint("TryLock/", variant), func(t *testing.T, p process) {
 		test(t, p, func(ctx context.Context) error {
@@ -101,7 +103,7 @@ func TestNoSuccessAfterAPause(t *testing.T) {
 	}
 }
 
-// hangingConn is a connection whose Close calls hang first.
+// A hangingConn is a connection that calls hang before it closes.
 type hangingConn struct {
 	net.Conn
 	hang func()
@@ -112,8 +114,9 @@ func (c hangingConn) Close() error {
 	return c.Conn.Close()
 }
 
-// The connection for requests works, but that of the subscription hangs until the test is over.
-// This test runs in real time, because go-redis holds a mutex meanwhile, which stops a fake clock.
+// The connection for requests works, but the subscription's connection hangs
+// until the test is over. This test runs in real time because go-redis holds a
+// mutex during the hang, which would stop a fake clock.
 func TestNoCallWaitsForItsSubscription(t *testing.T) {
 	for _, name := range waitingLocks {
 		for _, hangsIn := range []string{"dial", "close"} {

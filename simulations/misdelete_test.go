@@ -17,10 +17,11 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// lateUnlockDeletes lets A unlock after its lease has ended, and reports whether that deletes B's lock.
-// It needs no pause: work that takes longer than the lease is enough, as in article 1.
+// lateUnlockDeletes has A call Unlock after its lease has expired and reports
+// whether that deletes B's lock. No pause is needed: as in article 1, it is
+// enough for the work to take longer than the lease.
 func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
-	server := miniredis.RunT(t) // its clock moves only with FastForward
+	server := miniredis.RunT(t) // only FastForward advances its clock
 	clientA := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	clientB := redis.NewClient(&redis.Options{Addr: server.Addr()})
 	defer clientA.Close()
@@ -38,7 +39,7 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	acquired, err = b.TryLock(t.Context(), 10*time.Second)
 	require.NoError(t, err)
 	require.True(t, acquired)
-	t.Log("A's lease has ended. B acquires the lock.")
+	t.Log("A's lease has expired. B acquires the lock.")
 
 	err = a.Unlock(t.Context())
 	if !server.Exists("lock:{order}") {
@@ -52,7 +53,7 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	return false
 }
 
-// locker is what this test needs of a lock.
+// locker is the part of a lock's API that this test uses.
 type locker interface {
 	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 	Unlock(ctx context.Context) error
@@ -72,7 +73,8 @@ func TestMisdelete(t *testing.T) {
 		{"stage5", func(c *redis.Client) locker { return renewal.New(c, "order") }, false},
 	}
 
-	// A stage that has the bug passes if the test reproduces it. With EXPECT=safe, it fails instead.
+	// A stage that has the bug passes if the test reproduces it. Set
+	// EXPECT=safe to make such a stage fail instead.
 	expect := os.Getenv("EXPECT")
 	require.Contains(t, []string{"", "safe"}, expect, "EXPECT must be safe, or empty")
 	for _, stage := range stages {
@@ -85,7 +87,7 @@ func TestMisdelete(t *testing.T) {
 		} else {
 			t.Run(stage.name+"_is_safe", func(t *testing.T) {
 				if lateUnlockDeletes(t, stage.newLock) {
-					t.Error("A has deleted B's lock.")
+					t.Error("A deleted B's lock.")
 				}
 			})
 		}

@@ -19,7 +19,8 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// These tests run the locks that wait or renew on a network that is slow, or that delays or loses a command.
+// These tests run the locks that wait or renew on a network that is slow, or
+// that delays or loses a command.
 
 var (
 	waitingLocks  = []string{"stage4_blocking", "stage5_renewal", "fenced"}
@@ -28,7 +29,8 @@ var (
 
 const orderKey = "lock:{order}"
 
-// process is one lock on an empty server. The quorum has this server as its only node.
+// process is one lock on an empty server. The quorum has this server as its
+// only node.
 type process struct {
 	locks.Locker
 	client, observer redis.UniversalClient
@@ -46,7 +48,7 @@ func withEachLock(t *testing.T, names []string, variant any, test func(*testing.
 				p := process{client: server.Connect(), observer: server.Connect()}
 				defer func() {
 					_, _ = p.client.Close(), p.observer.Close()
-					time.Sleep(5 * time.Second) // lets the goroutines of go-redis end
+					time.Sleep(5 * time.Second) // lets go-redis's goroutines exit
 					server.Close()
 				}()
 				p.wire = contract.NewWire(t, p.client)
@@ -61,13 +63,14 @@ func withEachLock(t *testing.T, names []string, variant any, test func(*testing.
 	}
 }
 
-// waitBehind calls Lock while a crashed process holds the lock for the given lease.
+// waitBehind calls Lock while a crashed process holds the lock for the given
+// lease.
 func (p process) waitBehind(t *testing.T, lease, ttl time.Duration) error {
 	require.NoError(t, p.observer.Set(t.Context(), orderKey, "crashed", lease).Err())
 	return p.Locker.(locks.Waiter).Lock(t.Context(), ttl)
 }
 
-// failCommands makes the commands fail whose number, from 1, satisfies fails.
+// failCommands makes the nth command fail if fails(n) is true, counting from 1.
 func (p process) failCommands(fails func(n int64) bool) {
 	var sent atomic.Int64
 	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
@@ -78,7 +81,8 @@ func (p process) failCommands(fails func(n int64) bool) {
 	}))
 }
 
-// Every command of an earlier acquisition, and of a failed attempt, reaches Redis while the lock is held.
+// All commands from an earlier acquisition and from a failed attempt reach
+// Redis again while the lock is held.
 func TestLateRequestNeverShortensTheLease(t *testing.T) {
 	const ttl = 30 * time.Second
 	for _, earlier := range []time.Duration{time.Second, ttl - time.Millisecond, ttl, time.Minute} {
@@ -115,7 +119,8 @@ func TestSecondAttemptGetsAWholeLease(t *testing.T) {
 	}
 }
 
-// Every second command fails, after sleeps that are shorter and longer than the waiter's TTL.
+// Every second command fails, after sleeps that are shorter and longer than the
+// waiter's TTL.
 func TestSingleFailuresDoNotEndAWait(t *testing.T) {
 	for _, ttl := range []time.Duration{100 * time.Millisecond, 2 * time.Second, 10 * time.Second, time.Minute} {
 		for parity := range int64(2) {
@@ -151,7 +156,8 @@ func TestOutageEndsAWaitOneTTLAfterTheFirstFailure(t *testing.T) {
 	}
 }
 
-// Three commands that each get no reply for five seconds are an outage of fifteen.
+// Three commands that each go unanswered for five seconds count as a
+// fifteen-second outage.
 func TestTimeOfAFailedCommandCounts(t *testing.T) {
 	for ttl, want := range map[time.Duration]error{14 * time.Second: contract.ErrCut, 16 * time.Second: nil} {
 		withEachLock(t, waitingLocks, ttl, func(t *testing.T, p process) {
@@ -178,7 +184,8 @@ func (p process) delayCommands(roundTrip time.Duration) {
 	}))
 }
 
-// The client is closed during the first request, during the second one, and during a sleep.
+// The client is closed during the first request, during the second one, and
+// during a sleep.
 func TestClosedClientEndsAWait(t *testing.T) {
 	const roundTrip = 10 * time.Millisecond
 	for _, after := range []time.Duration{roundTrip / 2, roundTrip * 3 / 2, time.Second} {

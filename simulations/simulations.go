@@ -1,8 +1,10 @@
-// Package simulations defines the races, one in each file, with the locks that break in it. Play runs a race on a
-// lock. Package world executes the steps of a race. Start with this file; then read misdelete.go or any other race,
-// and staircase.go (the list of the races).
+// Package simulations defines the races. Each race has its own file, which also
+// lists the locks that fail it. [Play] runs a race against a lock, using
+// package world to execute the steps. Start with this file, then read
+// misdelete.go or any other race, and then staircase.go, which lists them all.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
+// This package is the lab's own machinery; simulations/README.md names the
+// packages to import.
 package simulations
 
 import (
@@ -42,14 +44,18 @@ func Stages() []locks.Subject {
 	}
 }
 
-// Play runs a race with the subject's lock and reports the verdict. If the race has a fault at an
-// unspecified command of a call, Play runs it once for each command of the call, until a run breaks
-// the promise. The verdict is about the promise of the race, and about those in also; other promises may
-// break as well, and have races of their own. Play never fails t because of a verdict.
+// Play runs a race against the subject's lock and returns the verdict. If the
+// race injects a fault at an unspecified command within a call, Play tries each
+// of the call's commands in turn until a run breaks the promise. The verdict
+// covers the race's own promise and those listed in also. Other promises may
+// break too, but they have their own races. Play never fails t because of a
+// verdict.
 //
-// All processes share the package variables of the lock, which real processes do not, and a sync.Mutex
-// that is held while a command is running stops the clock. "make judge" has neither limitation: it builds
-// the package once for each process, with other mutexes. See simulations/docs/judge-your-lock.md.
+// Unlike real processes, the simulated ones share the lock's package variables.
+// In addition, holding a sync.Mutex during a command stops the simulated clock.
+// "make judge" has neither limitation, because it builds the package once per
+// process and substitutes its own mutexes. See
+// simulations/docs/judge-your-lock.md.
 //
 // To judge a lock of your own:
 //
@@ -69,17 +75,18 @@ func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...judge.I
 	return NewRunner(subject).Play(t, s, also...)
 }
 
-// Runner runs many races on one lock. It runs the preflight checks only once, because they take longer than most races.
-// It is not safe for concurrent use.
+// A Runner runs many races against one lock. It runs the preflight checks only
+// once, because they take longer than most races. It is not safe for concurrent
+// use.
 type Runner struct {
 	subject   locks.Subject
 	preflight *preflight.Result // nil before the first race
 }
 
-// NewRunner returns a Runner. It does not run the lock yet.
+// NewRunner returns a Runner for subject. It does not run the lock yet.
 func NewRunner(subject locks.Subject) *Runner { return &Runner{subject: subject} }
 
-// Play is like the function Play.
+// Play is like the package-level [Play] but uses the Runner's lock.
 func (r *Runner) Play(t *testing.T, s world.Scenario, also ...judge.Invariant) verdict.Report {
 	t.Helper()
 	if r.preflight == nil {
@@ -103,7 +110,8 @@ func (r *Runner) Play(t *testing.T, s world.Scenario, also ...judge.Invariant) v
 	return report
 }
 
-// inOneProcess returns the lock for a run in which A and B use the same copy of its package.
+// inOneProcess returns a variant of subject in which A and B share one copy of
+// the lock's package.
 func inOneProcess(subject locks.Subject) locks.Subject {
 	as := subject.As
 	if as == nil {
@@ -123,7 +131,8 @@ func inOneProcess(subject locks.Subject) locks.Subject {
 	return subject
 }
 
-// FindScenario returns the race with that name. The error lists all names.
+// FindScenario returns the race with the given name. If there is none, the
+// error lists the valid names.
 func FindScenario(name string, scenarios []world.Scenario) (world.Scenario, error) {
 	var known []string
 	for _, s := range scenarios {
@@ -135,8 +144,10 @@ func FindScenario(name string, scenarios []world.Scenario) (world.Scenario, erro
 	return world.Scenario{}, i18n.Errorf("there is no race %q; RACE is one of:\n  %s", name, strings.Join(known, "\n  "))
 }
 
-// FindSubject returns the lock with that name. A stage can be given by its number ("2" or "stage2"), and the lock
-// of an article without the name of the article ("setnx-expire"). The error lists all names.
+// FindSubject returns the lock with the given name. A stage can also be named
+// by its number ("2" or "stage2"), and an article's lock without the article's
+// prefix ("setnx-expire"). If there is no such lock, the error lists the valid
+// names.
 func FindSubject(name string, subjects []locks.Subject) (locks.Subject, error) {
 	var known []string
 	for _, s := range subjects {

@@ -27,8 +27,8 @@ func source(t *testing.T, stage, file string) string {
 	return packageClause.ReplaceAllString(string(text), "package stage")
 }
 
-// The difference between two neighbouring stages is the lesson, so files without a difference that
-// matters must be identical.
+// Each lesson is the difference between two neighbouring stages, so files that
+// play no part in that difference must be identical.
 func TestSharedFilesAreIdentical(t *testing.T) {
 	stages := Stages()
 	for _, s := range stages[1:] {
@@ -44,7 +44,7 @@ func TestSharedFilesAreIdentical(t *testing.T) {
 	require.Equal(t, source(t, "stage3_lua", "input.go"), source(t, "simulations/beyond/native", "input.go"))
 }
 
-// The same applies to the functions in lock.go that belong to the idea of stage 4.
+// The same applies to the functions in lock.go that implement stage 4's idea.
 func TestSharedFunctionsAreIdentical(t *testing.T) {
 	for _, function := range []string{"wait", "release"} {
 		want, err := excerpt.Function("../stage4_blocking", function)

@@ -10,11 +10,13 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// scenarios lists the races in the order of the lessons. Each names the locks that break in it. TestStaircase checks
-// these verdicts in the simulation, and the tests of realredis check them in real time.
+// scenarios lists the races in lesson order. Each race names the locks that
+// fail it. TestStaircase checks these verdicts in the simulation, and package
+// realredis's tests check them in real time.
 //
-// No lock of the articles renews its lease, reports a loss or has a fencing token, so overrun, partition and
-// stop-the-world break for all of them, as for stages 1 to 4.
+// None of the articles' locks renews its lease, reports a loss or has a fencing
+// token. Like stages 1 to 4, they all fail overrun, partition and
+// stop-the-world.
 var scenarios = course.Add(
 	crashBeforeExpire, misdelete, gcPause,
 	handoff, waitBudget, holderCrash, lostReply, resent,
@@ -22,11 +24,12 @@ var scenarios = course.Add(
 	stopTheWorld, failover,
 )
 
-// Scenarios returns all races, in the order of the lessons.
+// Scenarios returns all races in lesson order.
 func Scenarios() (races []world.Scenario) { return slices.Clone(scenarios) }
 
-// Expected returns the verdict that a race must give on a lock, whose name is "stage1_setnx" or only
-// "stage1". It is "" if the race is not one of Scenarios, or if no verdict is expected of the lock.
+// Expected returns the verdict that a lock should get in a race. The lock's
+// name may be full ("stage1_setnx") or short ("stage1"). Expected returns "" if
+// the race is not in [Scenarios] or the lock has no expected verdict.
 func Expected(race, lock string) verdict.Verdict {
 	if _, err := FindScenario(race, scenarios); err != nil {
 		return ""
@@ -35,7 +38,8 @@ func Expected(race, lock string) verdict.Verdict {
 	return course.Races[race].Verdict(lock)
 }
 
-// Cell returns what Expected does, for the nth lock of beyond.Columns, from 0.
+// Cell is like [Expected] but identifies the lock by its zero-based index in
+// beyond.Columns.
 func Cell(race string, nth int) verdict.Verdict {
 	if nth < 0 || nth >= len(course.Columns) {
 		return ""
@@ -43,8 +47,9 @@ func Cell(race string, nth int) verdict.Verdict {
 	return Expected(race, course.Columns[nth])
 }
 
-// Answer returns the index in beyond.Columns of the first lock that holds in the race: the lesson that
-// solves its problem. It is -1 if no lock holds, or if there is no such race.
+// Answer returns the index in beyond.Columns of the first lock that passes the
+// race, which identifies the lesson that solves the problem. It returns -1 if
+// no lock passes or there is no such race.
 func Answer(race string) int {
 	return slices.IndexFunc(course.Columns, func(lock string) bool { return Expected(race, lock) == verdict.Holds })
 }

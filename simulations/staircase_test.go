@@ -64,7 +64,8 @@ func TestRacesAreComplete(t *testing.T) {
 	}
 }
 
-// A run is deterministic: its report is identical every time, even if others run in parallel.
+// A run is deterministic: its report is identical every time, even if others
+// run in parallel.
 func TestRunsAreDeterministic(t *testing.T) {
 	for _, subject := range beyond.Columns() {
 		t.Run(subject.Name, func(t *testing.T) {

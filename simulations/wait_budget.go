@@ -9,12 +9,13 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The network is slow, and the wait must still end within its time limit. A limit that counts only the
-// sleeps is exceeded by the duration of every command. A lock that is acquired after the limit must be
-// released; otherwise it is taken in Redis, and nobody holds it.
+// In waitBudget, the network is slow, but the wait must still respect its
+// timeout. A lock that counts only its sleeps overshoots by the time spent on
+// commands. If the lock is acquired after the timeout, it must be released, or
+// the key stays in Redis without a holder.
 //
-// block-forever has no time limit. This race sets one, and shows that it is not kept; the article does
-// not promise it.
+// block-forever has no timeout, and its article does not promise one. It fails
+// here only because this race sets a timeout anyway.
 var waitBudget = course.Race{
 	Scenario: world.Scenario{
 		Name:  "wait-budget",

@@ -12,27 +12,28 @@ import (
 	"redislocklab/simulations/trace"
 )
 
-// These say how far an exploration has got.
+// These messages report how far an exploration got.
 const (
 	passes              = "all %s runs pass: %d processes, %s"
-	passesInPart        = "%s runs pass, among them all with %d processes, %s"
+	passesInPart        = "%s runs pass, including every run with %d processes, %s"
 	morePreempted       = "not every run with more preemptions was tried, because the work limit was reached after %s steps; locktest.MaxSteps raises it"
 	morePreemptedInTime = "not every run with more preemptions was tried, because go test's timeout was about to expire"
 	samplePasses        = "%s random runs pass: %d processes, %s."
 	sampleProvesLittle  = "This proves nothing about the runs that were not tried."
-	fewerPauses         = "pauses until a deadline ends or another process wakes were tried only in part, because they take too much work; locktest.MaxSteps tries all of them, up to its limit"
-	manyWakeUps         = "a process polled or woke up very often; pauses and faults were not tried at each of these times"
+	fewerPauses         = "only some of the pauses that last until a deadline passes or another process wakes were tried, because they take too much work; set locktest.MaxSteps to try all of them, up to that limit"
+	manyWakeUps         = "a process polled or woke up very often, so pauses and faults were not tried every time"
 	cutOff              = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
-	stopped             = "not every run was tried: %s runs have used the work limit of %s steps"
-	fittingLimit        = "locktest.Preemptions(%d) fits into it and passes; to try more, raise locktest.MaxSteps"
+	stopped             = "not every run was tried: %s runs used up the work limit of %s steps"
+	fittingLimit        = "locktest.Preemptions(%d) stays within the limit and passes; to try more, raise locktest.MaxSteps"
 	fewerFaults         = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
 	fewerExpiries       = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
-	twoProcesses        = "try two processes instead of %d: most bugs need no more, and that is far less work"
-	trySample           = "locktest.Sample(time.Minute) tries random runs instead, for a time of your choice"
+	twoProcesses        = "try two processes instead of %d: two are enough for most bugs and take far less work"
+	trySample           = "locktest.Sample(time.Minute) tries random runs instead, for as long as you choose"
 	smallerTest         = "raise locktest.MaxSteps, or use fewer processes or steps"
 )
 
-// describePass says which runs were tried. The result covers its bounds.
+// describePass describes the runs that were tried. The result must cover its
+// bounds.
 func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
 	runs := drawing.Thousands(result.Runs)
 	switch {
@@ -51,7 +52,8 @@ func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
 	return wrap(i18n.Sprintf(passesInPart, runs, result.Processes, bounds)) + "\n" + wrap(reason)
 }
 
-// describeOmissions returns the further lines of a pass, which say what it does not cover.
+// describeOmissions returns extra lines that say what a passing result does not
+// cover.
 func describeOmissions(result appcheck.Result) (text string) {
 	if result.FewerPauses {
 		text += "\n" + wrap(i18n.Text(fewerPauses))
@@ -67,7 +69,8 @@ func describeOmissions(result appcheck.Result) (text string) {
 
 func wrap(text string) string { return strings.TrimSuffix(drawing.Fill(logColumns, text), "\n") }
 
-// describeStop says that the work limit was too low, and which option helps.
+// describeStop explains that the work limit was too low and suggests options
+// that would help.
 func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
 	advice := i18n.Text(smallerTest)
 	switch {
@@ -85,7 +88,8 @@ func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
 	return text + wrap(advice) + "\n" + wrap(i18n.Text(trySample))
 }
 
-// These say what a failing run needs, so that the reader can decide whether it can happen in production.
+// These messages say what a failing run depends on, so that the reader can
+// decide whether it could happen in production.
 const (
 	needsNothing  = "a run fails without a pause or a fault:"
 	needsEvents   = "a run fails if %s"
@@ -96,7 +100,8 @@ const (
 	excludesAll   = "locktest.Faults(0) excludes this run"
 )
 
-// describeNeeds returns the first lines of a failure: the pauses and faults of the run, and the options that exclude them.
+// describeNeeds returns the opening lines of a failure report, which list the
+// run's pauses and faults and the options that would exclude them.
 func describeNeeds(result appcheck.Result, bounds appcheck.Bounds) string {
 	var needs, options []string
 	var longest time.Duration
@@ -128,7 +133,8 @@ func describeNeeds(result appcheck.Result, bounds appcheck.Bounds) string {
 	return text
 }
 
-// notablePauses omits the processes that only start later, which is normal, unless the run has no other pause.
+// notablePauses filters out pauses that merely delay a process's start, since
+// those are normal. It keeps them if the run has no other pause.
 func notablePauses(all []appcheck.Pause) []appcheck.Pause {
 	midway := slices.DeleteFunc(slices.Clone(all), func(p appcheck.Pause) bool { return p.AtStart })
 	if len(midway) == 0 {
@@ -137,7 +143,7 @@ func notablePauses(all []appcheck.Pause) []appcheck.Pause {
 	return midway
 }
 
-// enumerate joins clauses, and names each of them once.
+// enumerate joins clauses, replacing duplicates with a count.
 func enumerate(clauses []string) string {
 	counts := map[string]int{}
 	var different []string
@@ -155,7 +161,8 @@ func enumerate(clauses []string) string {
 	return strings.Join(different, i18n.TextIn("needs", " and "))
 }
 
-// shorterPause returns the Go expression of a round duration that is clearly shorter than a pause.
+// shorterPause returns a Go expression for a round duration that is clearly
+// shorter than pause.
 func shorterPause(pause time.Duration) string {
 	for _, round := range []struct {
 		length time.Duration

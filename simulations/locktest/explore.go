@@ -20,22 +20,31 @@ import (
 	"redislocklab/simulations/internal/schedule"
 )
 
-// Explore calls test once for every interleaving of its processes' steps, within the bounds of the options. The steps
-// are Redis commands and calls of Step. Sleeps, deadlines and TTLs use a simulated clock.
+// Explore calls test once for every interleaving of its processes' steps,
+// within the bounds set by the options. A step is a Redis command or a call to
+// [Step]. Sleeps, deadlines and TTLs use a simulated clock.
 //
-// test creates the data, adds the processes with run.Process, calls run.Wait, and checks the data. It must start from
-// the same state every time, and is never called concurrently. It can be called several times for one run.
+// The test function should create the data, add processes with [Run.Process],
+// call [Run.Wait], and then check the data. It must start from the same state
+// every time. Explore never calls it concurrently but may call it several times
+// for the same run.
 //
-// If a run fails, Explore ends t with the simplest such run that it finds, and a command that repeats it. Runs with
-// fewer preemptions are tried first. A long exploration also tries random runs, and reports its progress on standard
-// error. For a test that is too large, use [Sample].
+// If a run fails, Explore stops the test and prints the simplest failing run it
+// can find, along with a command that repeats it. Runs with fewer preemptions
+// are tried first. A long exploration also tries random runs and reports its
+// progress on standard error. If a test is too large to explore, use [Sample].
 //
-// Explore stops at the work limit, or shortly before the timeout of go test, which all tests of a package share. The
-// test then fails, unless every run with up to two preemptions was tried and the option Preemptions asks for no more.
+// Explore stops when it reaches the work limit, or shortly before go test's
+// timeout, which is shared by all tests in the package. The test then fails,
+// unless every run with up to two preemptions was tried and [Preemptions] asks
+// for no more than that.
 //
-// Explore fixes the seed of math/rand only after a schedule has given two different runs, and says so. To find out whether
-// numbers are drawn then, or in a run that fails or is replayed, it sets a random seed. For each call of rand.Seed, it
-// briefly changes the variable GODEBUG. So a seed that the test binary has set can be lost; use rand.New for your own.
+// Explore fixes math/rand's seed only after one schedule has produced two
+// different runs, and it logs that it did so. At that point, and when a run
+// fails or is replayed, it sets a random seed to detect whether the code draws
+// random numbers. It briefly changes GODEBUG for each call to rand.Seed. As a
+// result, a seed set by the test binary can be lost, so use rand.New if you
+// need your own.
 func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
@@ -91,7 +100,8 @@ func (s settings) execute(t *testing.T, program appcheck.Program) (appcheck.Resu
 	return appcheck.ExploreObserved(t, program, s.Bounds, newProgress(os.Stderr, t.Name(), s.Sample).show)
 }
 
-// triedBounds allows no expiry if no run could have one.
+// triedBounds returns bounds with Expiries set to 0 if no run could have had an
+// expiry.
 func triedBounds(result appcheck.Result, bounds appcheck.Bounds) appcheck.Bounds {
 	if !result.Expired {
 		bounds.Expiries = 0
@@ -104,22 +114,24 @@ func exceedsMaxPause(result appcheck.Result, bounds appcheck.Bounds) bool {
 }
 
 const (
-	replaysLongPause = "A replay follows its schedule, and this one has a longer pause than MaxPause(%s). To see what the option excludes, run the test without the schedule."
+	replaysLongPause = "A replay always follows its schedule, and this one has a longer pause than MaxPause(%s) allows. To see what the option excludes, run the test without the schedule."
 	cannotExplore    = "cannot explore this test: %s"
 	replayPasses     = "only the run %s was tried, and it passes:"
-	randomSelect     = "the code chose at random, probably in a select with several ready cases; an outcome of that may be missing"
-	fixedSeed        = "One schedule gave different runs, so math/rand got a fixed seed, and one sequence of its numbers was tried. The whole test binary shares that seed during a run, and other explorations wait."
-	mapOrder         = "The steps at %s come in another order in each run, as in a loop over a map, so some orders may be missing. Loop over slices.Sorted(maps.Keys(m))."
-	equalSteps       = "goroutines of one process have steps that look the same, so some of their orders may be missing; begin each with its own Step"
-	noExpiry         = "no TTL could end during a pause, so keys expired only during sleeps"
+	randomSelect     = "the code made a random choice, probably in a select with several ready cases, so some outcomes may not have been tried"
+	fixedSeed        = "The same schedule produced different runs, so math/rand was given a fixed seed and only one sequence of random numbers was tried. The whole test binary shares that seed during a run, so other explorations have to wait."
+	mapOrder         = "The steps at %s come in a different order in each run, as in a loop over a map, so some orders may be missing. Loop over slices.Sorted(maps.Keys(m)) instead."
+	equalSteps       = "several goroutines in one process take steps that look the same, so some of their orders may be missing; start each goroutine with its own Step"
+	noExpiry         = "no TTL could expire during a pause, so keys expired only during sleeps"
 	failsSometimes   = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
 	repeatRun        = "Repeat this run:"
 )
 
-// logColumns is what go test leaves of a terminal with 80 columns.
+// logColumns is the width that remains of an 80-column terminal after go test's
+// indentation.
 const logColumns = 72
 
-// ownFrames matches the lines of the explorer in the stack that testify prints.
+// ownFrames matches the explorer's own frames in the stack traces that testify
+// prints.
 var ownFrames = regexp.MustCompile(`(?m)^[ \t]+.*(/simulations/(internal/\w+/[a-z]+|locktest/explore)\.go|runtime/asm_\w+\.s):\d+\n`)
 
 func timeline(result appcheck.Result) string {
@@ -140,16 +152,17 @@ func describeFailure(result appcheck.Result, call call) string {
 	return text + i18n.Text(repeatRun) + "\n" + call.replayCommand(result.Schedule)
 }
 
-// scheduleVariable selects one run: "AABB", or "2:AABB" for the second call of Explore in a test.
+// scheduleVariable names the environment variable that selects a single run,
+// such as "AABB", or "2:AABB" for a test's second call to Explore.
 const scheduleVariable = "LOCKTEST_SCHEDULE"
 
-// call identifies a call of Explore.
+// A call identifies one call to Explore.
 type call struct {
 	test   string
-	number int // within the test, from 1
+	number int // position within the test, starting at 1
 }
 
-// calls counts the calls of Explore in each running test.
+// calls counts the calls to Explore in each running test.
 var calls sync.Map // *testing.T -> *atomic.Int32
 
 func newCall(t *testing.T) call {
@@ -160,7 +173,8 @@ func newCall(t *testing.T) call {
 	return call{t.Name(), int(count.(*atomic.Int32).Add(1))}
 }
 
-// requestedSchedule returns the schedule that the environment has for this call, or "".
+// requestedSchedule returns the schedule that the environment requests for this
+// call, or "" if there is none.
 func (c call) requestedSchedule() string {
 	schedule, number := strings.TrimSpace(os.Getenv(scheduleVariable)), 1
 	if prefix, rest, found := strings.Cut(schedule, ":"); found {
@@ -174,7 +188,8 @@ func (c call) requestedSchedule() string {
 	return schedule
 }
 
-// replayCommand returns a command for a POSIX shell, or for PowerShell on Windows.
+// replayCommand returns the command that replays schedule. It uses PowerShell
+// syntax on Windows and POSIX shell syntax elsewhere.
 func (c call) replayCommand(schedule string) string {
 	if c.number > 1 {
 		schedule = fmt.Sprint(c.number, ":", schedule)

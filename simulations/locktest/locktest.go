@@ -22,22 +22,29 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// TestLock tests the locks that newLock returns. Each call returns the lock of one process, for the same name.
-// C is *redis.Client, or an interface that it implements, such as redis.UniversalClient.
+// TestLock tests the lock implementation that newLock constructs. It calls
+// newLock for each process, always with the same name. C must be *redis.Client
+// or an interface that it implements, such as redis.UniversalClient.
 //
-// There is one subtest for each race, and one for each promise of the lock, in every interleaving of two processes with
-// one expiry and one fault. A lock promises more if it has the methods of locks.Waiter, locks.LossNotifier or
-// locks.Fencer. A violation in a short sequence of calls fails the subtest of its promise. The first subtest that fails,
-// which has the worst violation, prints the run and the command that repeats it.
+// TestLock runs one subtest per race and one per promise that the lock makes.
+// Each promise is checked in every interleaving of two processes with one
+// expiry and one fault, and in short sequences of calls. A lock makes
+// additional promises if it implements locks.Waiter, locks.LossNotifier or
+// locks.Fencer. The first subtest to fail has the worst violation, and it
+// prints the run and a command that repeats it.
 //
-// newLock should be a function of the lock's package, such as mylock.New. TestLock then builds that package
-// once for each process, as in reality. If newLock is a function literal or part of a test, all processes share the
-// variables of the package, and TestLock cannot test a lock that holds a mutex during a command, or makes its token from
-// the time.
+// newLock should be a function in the lock's package, such as mylock.New.
+// TestLock then builds that package once per process, so that each has its own
+// variables, as in production. If newLock is a function literal or is defined
+// in a test, all processes share the package's variables. In that case,
+// TestLock cannot test a lock that holds a mutex during a command or derives
+// its token from the time.
 //
-// A race in which the lock does not promise to hold is skipped. TestLock ignores REDIS_URL.
+// TestLock skips races that the lock does not promise to pass. It ignores
+// REDIS_URL.
 //
-// A test can call TestLock once. To test several locks, use a subtest for each.
+// A test may call TestLock only once. To test several locks, use a subtest for
+// each.
 func TestLock[C any, L locks.Locker](t *testing.T, newLock func(client C, name string) L) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
@@ -60,14 +67,16 @@ func TestLock[C any, L locks.Locker](t *testing.T, newLock func(client C, name s
 	report(t, judged.Conclude(lock))
 }
 
-// running has the names of the tests that have called TestLock. A child process finds the lock by the name of its test.
+// running contains the names of the tests that have called TestLock. A child
+// process uses the test's name to find the lock.
 var running sync.Map
 
-// locate finds the source code of a constructor and of the lab. test is the name of the test that runs, which judges the
-// lock if its package cannot be built separately.
+// locate finds the source code of the constructor and of the lab. test names
+// the running test, which judges the lock itself if the lock's package cannot
+// be built separately.
 func locate(newLock any, test string) (lock userlock.Lock, root string, err error) {
 	lock = userlock.Lock{Bounds: userlock.DefaultBounds(), Length: userlock.DefaultLength()}
-	lock.Offline = true // REDIS_URL may be there for other tests
+	lock.Offline = true // REDIS_URL may be set for other tests
 	lock.Dir, err = os.Getwd()
 	if err != nil {
 		return lock, "", err
@@ -81,7 +90,7 @@ func locate(newLock any, test string) (lock userlock.Lock, root string, err erro
 	path, name := splitName(constructor.Name())
 	inTest := strings.HasSuffix(file, "_test.go")
 	if inTest {
-		path = "." // go test runs in the folder of the package that it tests
+		path = "." // go test runs in the tested package's folder
 	}
 	if inTest || strings.ContainsAny(name, ".[") { // a function literal, a method or a generic function
 		lock.Test = test
@@ -92,7 +101,8 @@ func locate(newLock any, test string) (lock userlock.Lock, root string, err erro
 	return lock, root, err
 }
 
-// findLab returns the folder of the lab's source code. That in a vendor folder has no go.mod.
+// findLab returns the folder that contains the lab's source code. A vendored
+// copy has no go.mod, so it is checked for first.
 func findLab(dir string) (string, error) {
 	_, self, _, _ := runtime.Caller(0)
 	if folder, err := sourcecode.PackageFolder("redislocklab/simulations/locktest", self, dir); err == nil {
@@ -103,15 +113,18 @@ func findLab(dir string) (string, error) {
 	return sourcecode.Find(dir)
 }
 
-// splitName splits the name of a function, such as "example.com/shop/lock.New" or "example.com/shop/lock.TestLock.func1".
+// splitName splits a qualified function name, such as
+// "example.com/shop/lock.New" or "example.com/shop/lock.TestLock.func1", into
+// its package path and the rest.
 func splitName(function string) (path, name string) {
 	folder := strings.LastIndex(function, "/") + 1
 	dot := folder + strings.Index(function[folder:], ".")
-	path, _ = url.PathUnescape(function[:dot]) // of a package "lock.v2", whose dot is %2e
+	path, _ = url.PathUnescape(function[:dot]) // the dot in "lock.v2" is escaped as %2e
 	return path, function[dot+1:]
 }
 
-// report runs a subtest for each promise and each race. It fails exactly if the verdict of make judge is not holds.
+// report runs a subtest for each promise and each race. It fails t if and only
+// if make judge would give a verdict other than "holds".
 func report(t *testing.T, c userlock.Conclusion) {
 	t.Helper()
 	if c.Compiler != "" {
@@ -143,7 +156,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 	t.Log(text + summary(c))
 }
 
-// promises returns the broken promises, the worst first, and then the others.
+// promises returns the broken promises, worst first, followed by the others.
 func promises(c userlock.Conclusion) []judge.Invariant {
 	all := slices.Clone(c.Broken)
 	if len(c.Explorations) > 0 && !c.Unusable() {
@@ -159,7 +172,7 @@ func promises(c userlock.Conclusion) []judge.Invariant {
 // reporter gives each subtest its result.
 type reporter struct {
 	userlock.Conclusion
-	failed int // subtests
+	failed int // number of failed subtests
 }
 
 func (r *reporter) promise(t *testing.T, promise judge.Invariant) {
@@ -178,7 +191,7 @@ func (r *reporter) promise(t *testing.T, promise judge.Invariant) {
 func (r *reporter) race(t *testing.T, race userlock.Finding) {
 	t.Helper()
 	switch {
-	case race.Verdict == verdict.NotJudged && race.Reason == r.Reason: // which the test prints once
+	case race.Verdict == verdict.NotJudged && race.Reason == r.Reason: // the parent test prints this reason
 		t.SkipNow()
 	case race.Verdict == verdict.NotJudged:
 		t.Skip(i18n.Sprintf("not judged: %s", race.Reason))
@@ -189,7 +202,8 @@ func (r *reporter) race(t *testing.T, race userlock.Finding) {
 	}
 }
 
-// fail prints a run only in the first subtest that fails: that of the worst violation, or the one that -run selects.
+// fail marks t as failed. It prints the run only for the first failing subtest,
+// which is the one with the worst violation or the one selected by -run.
 func (r *reporter) fail(t *testing.T, f userlock.Finding) {
 	t.Helper()
 	r.failed++
@@ -205,7 +219,7 @@ func (r *reporter) fail(t *testing.T, f userlock.Finding) {
 	t.Error(verdictLine + "\n\n" + text + i18n.Text("Again: ") + command(t.Name()))
 }
 
-// summary says what the verdict means, with the sentences of make judge.
+// summary explains the verdict in the same words as make judge.
 func summary(c userlock.Conclusion) (text string) {
 	for _, list := range append(c.Scope(), userlock.SentenceList{Heading: i18n.Text("Advice:"), Sentences: c.Guidance}) {
 		if len(list.Sentences) > 0 {
@@ -215,7 +229,8 @@ func summary(c userlock.Conclusion) (text string) {
 	return text
 }
 
-// describe returns the result of an exploration, with the number of schedules if all were tried and could be counted.
+// describe formats the result of an exploration. It includes the number of
+// schedules if all of them were tried and could be counted.
 func describe(f userlock.Finding) string {
 	if f.Verdict != verdict.Holds || f.Schedules == math.MaxInt {
 		return i18n.Sprintf("%s: %s", f.Bounds, f.Verdict.Word())
@@ -223,7 +238,7 @@ func describe(f userlock.Finding) string {
 	return i18n.Sprintf("%s: %s, %d schedules", f.Bounds, f.Verdict.Word(), f.Schedules)
 }
 
-// command returns the command that repeats a test. It works in every folder of the module.
+// command returns a command that reruns the test from any folder in the module.
 func command(test string) string {
 	again := "go test -run '" + userlock.TestPattern(test) + "'"
 	if info, ok := debug.ReadBuildInfo(); ok {

@@ -18,7 +18,7 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// The module in testdata uses this package as the README describes it.
+// The module in testdata uses this package as the README describes.
 func TestInAnotherModule(t *testing.T) {
 	testlevel.Long(t)
 	command := newModule(t, "shop")
@@ -51,7 +51,8 @@ func TestInAnotherModule(t *testing.T) {
 	require.NotContains(t, run("test", "-v", "./mutex"), "BROKEN")
 }
 
-// With a vendor folder, the source code of the lab is there too, and no module is downloaded.
+// A vendor folder also contains the lab's source code, so no module is
+// downloaded.
 func TestInVendorFolder(t *testing.T) {
 	testlevel.Long(t)
 	command := newModule(t, "shop")
@@ -61,11 +62,12 @@ func TestInVendorFolder(t *testing.T) {
 	require.Contains(t, command("go", "test", "-vet=off", "./mutex"), "ok  	example.com/shop/mutex")
 }
 
-// newModule makes a module of a folder in testdata, and returns a function that runs a command in it.
+// newModule turns a folder in testdata into a module and returns a function
+// that runs a command there.
 func newModule(t *testing.T, folder string) func(program string, args ...string) string {
 	shop, root := t.TempDir(), filepath.Join("..", "..")
 	require.NoError(t, os.CopyFS(shop, os.DirFS(filepath.Join("testdata", folder))))
-	sums, err := os.ReadFile(filepath.Join(root, "go.sum")) // so that no sum is downloaded
+	sums, err := os.ReadFile(filepath.Join(root, "go.sum")) // avoids downloading checksums
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(shop, "go.sum"), sums, 0o600))
 	root, err = filepath.Abs(root)
@@ -88,7 +90,7 @@ func newModule(t *testing.T, folder string) func(program string, args ...string)
 	}
 	run("go", "mod", "init", "example.com/shop")
 	run("go", "mod", "edit", "-require=redislocklab@v0.0.0", "-replace=redislocklab="+root)
-	run("go", "mod", "edit", "-require=github.com/redis/go-redis/v9@v"+redis.Version()) // make check-new-client has another
+	run("go", "mod", "edit", "-require=github.com/redis/go-redis/v9@v"+redis.Version()) // make check-new-client uses another version
 	run("go", "mod", "tidy")
 	return run
 }

@@ -8,7 +8,7 @@ import (
 	"redislocklab/simulations/internal/faults"
 )
 
-// Option changes what Explore tries.
+// An Option changes which runs [Explore] tries.
 type Option struct{ apply func(*settings) }
 
 type settings struct {
@@ -16,7 +16,8 @@ type settings struct {
 	schedule string
 }
 
-// defaultSettings gives the required runs more work than the optional ones, which would only make a passing test slow.
+// defaultSettings allows more work for the required runs than for the optional
+// ones, which would only slow down a passing test.
 func defaultSettings() settings {
 	s := settings{Bounds: appcheck.DefaultBounds()}
 	s.MaxSteps, s.EnoughSteps = 1_500_000, 300_000
@@ -24,54 +25,70 @@ func defaultSettings() settings {
 	return s
 }
 
-// Expiries sets how often in a run processes are paused: n times until a TTL or the deadline of a context ends, and n
-// times until another process wakes up. The default is 1. With 0, time passes only while every process sleeps or
-// waits, so a short sleep can hide a bug; prefer MaxPause.
+// Expiries sets how often processes can be paused in one run: n times until a
+// TTL expires or a context's deadline passes, and n times until another process
+// wakes up. The default is 1. With 0, time passes only while every process is
+// sleeping or waiting, so a short sleep can hide a bug. Prefer [MaxPause] to
+// Expiries(0).
 func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.Delays = n, n }} }
 
-// MaxPause sets how long a process can be paused at one step. MaxPause(time.Second) means that processes are slow, but
-// that no lease of ten seconds ends. A pause of the whole length d is tried, too, for code that reads the clock;
-// it needs an expiry and a preemption. Without MaxPause, a pause is shorter than a second, or outlasts a TTL or a deadline.
+// MaxPause limits how long a process can be paused at one step. For example,
+// MaxPause(time.Second) models processes that are slow, but never slow enough
+// for a ten-second lease to expire during a pause. For the sake of code that
+// reads the clock, Explore also tries a pause of exactly d, which uses up an
+// expiry and a preemption. Without MaxPause, a pause either is shorter than a
+// second or outlasts a TTL or a deadline.
 func MaxPause(d time.Duration) Option {
 	return Option{func(s *settings) { s.MaxPause, s.WholePause = d, true }}
 }
 
-// Fault is a kind of fault.
+// A Fault is a kind of failure that [Explore] can inject. See [Faults].
 type Fault uint
 
 const (
-	// Crash stops a process for ever: before a step, or after its command or Call has had its effect. Its deferred
-	// calls take no steps. An assertion must allow for its unfinished work; OnCrash tells who has crashed.
+	// Crash stops a process forever, either before a step or after its command
+	// or Call has taken effect. The process's deferred calls take no steps.
+	// Assertions must allow for its unfinished work, and can use OnCrash to
+	// learn which process crashed.
 	Crash = Fault(faults.KindCrash)
-	// LostRequest makes a command fail that Redis has not executed.
+	// LostRequest makes a command fail without Redis executing it.
 	LostRequest = Fault(faults.KindLostRequest)
-	// LostReply makes a command fail that Redis has executed.
+	// LostReply makes a command fail after Redis has executed it.
 	LostReply = Fault(faults.KindLostReply)
-	// Pause delays a process between the execution of its command and the reply. Only an expiry makes a pause long.
+	// Pause delays a process after Redis executes its command and before the
+	// reply arrives. The pause is long only if combined with an expiry.
 	Pause = Fault(faults.KindPause)
-	// Failover makes Redis lose one or more of the latest writes of the processes.
+	// Failover makes Redis lose one or more of the processes' latest writes.
 	Failover = Fault(faults.KindFailover)
-	// LateRequest makes a command fail, and Redis executes it at any later step.
+	// LateRequest makes a command fail but lets Redis execute it at any later
+	// step.
 	LateRequest = Fault(faults.KindLateRequest)
-	// ReadTimeout is LostReply, but the command fails only after the read timeout of go-redis, five seconds.
+	// ReadTimeout is like LostReply, but the command fails only after
+	// go-redis's read timeout of five seconds.
 	ReadTimeout = Fault(faults.KindReadTimeout)
-	// SlowReply delays a reply by four seconds, while the other goroutines of the process run.
+	// SlowReply delays a reply by four seconds while the process's other
+	// goroutines keep running.
 	SlowReply = Fault(faults.KindSlowReply)
-	// LateSubscription makes the subscriptions of a process take effect 10ms after Subscribe has returned.
+	// LateSubscription makes a process's subscriptions take effect 10ms after
+	// Subscribe returns.
 	LateSubscription = Fault(faults.KindLateSubscription)
-	// Resend breaks the connection after Redis has executed a command, a script or a pipeline. The client sends all of it
-	// again in a later step, as go-redis does by default. A transaction, and a command inside Watch, is not sent again:
-	// it fails, as with LostReply.
+	// Resend breaks the connection after Redis has executed a command, script
+	// or pipeline. The client resends all of it in a later step, as go-redis
+	// does by default. Transactions and commands inside Watch are not resent
+	// and fail instead, as with LostReply.
 	Resend = Fault(faults.KindResend)
-	// FailedCall makes a Call fail: without its effect, after its effect, or with an effect at any later step.
+	// FailedCall makes a Call return an error. Its effect may never happen, may
+	// already have happened, or may happen at any later step.
 	FailedCall = Fault(faults.KindFailedCall)
 
-	// NetworkError is the usual ways in which a command or a Call goes wrong while its process survives.
+	// NetworkError combines the usual ways in which a command or a Call can go
+	// wrong while its process survives.
 	NetworkError = LostRequest | LostReply | Resend | FailedCall
 )
 
-// Faults sets how many faults a run can have, and of which kinds. The default is 0. Without kinds, Crash, LostRequest,
-// LostReply, Pause and FailedCall are tried.
+// Faults allows up to n faults of the given kinds in each run. The default is
+// 0. If no kinds are given, Explore tries Crash, LostRequest, LostReply, Pause
+// and FailedCall.
 func Faults(n int, kinds ...Fault) Option {
 	return Option{func(s *settings) {
 		s.Faults, s.Kinds = n, appcheck.DefaultBounds().Kinds
@@ -84,33 +101,42 @@ func Faults(n int, kinds ...Fault) Option {
 	}}
 }
 
-// Preemptions limits how often one run may interrupt a process to let another go first. Some combinations of pauses
-// count as interruptions, too. The test fails if the work limit (see MaxSteps) does not suffice for n. By default,
-// Explore requires 2, and tries more as far as the work limit allows.
+// Preemptions limits how often a run may interrupt one process to let another
+// go first. Some combinations of pauses also count as preemptions. The test
+// fails if the work limit (see [MaxSteps]) is too low for n. By default,
+// Explore requires 2 and tries more if the work limit allows.
 func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions = n }} }
 
-// TimeLimit sets the simulated time after which a process that has not ended fails the test. The time of expiries does
-// not count. The default is five minutes. A run also fails after 10,000 steps.
+// TimeLimit fails the test if a process has not returned after d of simulated
+// time, not counting time skipped by expiries. The default is five minutes. A
+// run also fails after 10,000 steps.
 func TimeLimit(d time.Duration) Option { return Option{func(s *settings) { s.TimeLimit = d }} }
 
-// MaxSteps limits the work: the steps of all runs together, except the random ones. Explore says when the test passes
-// although they are not enough. The default is 1,500,000 for the runs that it requires, and 300,000 once it has
-// tried these.
+// MaxSteps sets the work limit, which is the total number of steps in all runs
+// except the random ones. By default, the limit is 1,500,000 for the runs that
+// Explore requires and drops to 300,000 once those have been tried. See
+// [Explore] for when a test that reaches the limit still passes.
 //
-// So a large test may pass after a partial search, and go test -v says what was skipped. Without MaxPause and MaxSteps,
-// a test whose required runs need more than 300,000 steps goes on only with the pauses in which a TTL ends.
+// A large test may therefore pass after a partial search, in which case go test
+// -v reports what was skipped. If neither MaxPause nor MaxSteps is set and the
+// required runs need more than 300,000 steps, Explore continues with only those
+// pauses in which a TTL expires.
 func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps, s.EnoughSteps = n, 0 }} }
 
-// Sample tries only random runs, for d of real time, so that a test of any size gets a result. The runs respect the
-// other options, except MaxSteps, and come in the same order every time; a faster machine tries more of them. They often
-// find a bug within seconds, but a pass proves nothing about the runs that were not tried.
+// Sample makes Explore try only random runs, for d of real time, so that a test
+// of any size gets a result. The runs respect all other options except
+// MaxSteps. They come in the same order every time, but a faster machine gets
+// through more of them. Sampling often finds a bug within seconds, but a pass
+// proves nothing about the runs that were not tried.
 //
-// d must be positive. The test fails if go test's timeout leaves less time than d. If your code leaves goroutines
-// behind, the sample ends early, after about 2,000 runs, because each of these stays in memory.
+// The duration d must be positive, and the test fails if go test's timeout
+// leaves less time than that. If your code leaks goroutines, sampling stops
+// early, after about 2,000 runs, because each such run stays in memory.
 func Sample(d time.Duration) Option {
-	return Option{func(s *settings) { s.Sample = cmp.Or(d, -1) }} // for the bounds, 0 would mean a search
+	return Option{func(s *settings) { s.Sample = cmp.Or(d, -1) }} // in Bounds, 0 would mean a full search
 }
 
-// Replay executes only the run with this schedule, like the environment variable LOCKTEST_SCHEDULE. It follows the
-// schedule even if the other options exclude that run.
+// Replay makes Explore execute only the run with the given schedule, as the
+// LOCKTEST_SCHEDULE environment variable does. It follows the schedule even if
+// the other options would exclude that run.
 func Replay(schedule string) Option { return Option{func(s *settings) { s.schedule = schedule }} }

@@ -13,7 +13,8 @@ import (
 	"redislocklab/simulations/trace"
 )
 
-// This file is about explorations that take long in real time: their progress, and the timeout of go test.
+// This file handles explorations that take a long time: it reports their
+// progress and stops them before go test's timeout.
 
 const (
 	progressLine = "... %s is still running: %s runs, %d%% of the work limit"
@@ -29,8 +30,9 @@ const (
 	adviceAfter      = 10 * time.Second
 )
 
-// progress shows that a long exploration goes on. It does not use the log of the test, which go test prints only at
-// the end, and which must begin with the result.
+// progress shows that a long exploration is still running. It bypasses the
+// test's log, because go test prints that only at the end and it must begin
+// with the result.
 type progress struct {
 	output       io.Writer
 	test         string
@@ -61,18 +63,20 @@ func (p *progress) show(soFar appcheck.Result) {
 	fmt.Fprintln(p.output, text) // in one write, because parallel tests share the output
 }
 
-// binaryStart is about when go test's timeout began to run.
+// binaryStart approximates the time at which go test's timeout started.
 var binaryStart = time.Now()
 
-// timeout is go test's time limit, as one call of Explore sees it. It is zero with -timeout 0.
+// timeout is go test's time limit as seen by one call to Explore. With -timeout
+// 0, it is the zero value.
 type timeout struct {
-	total time.Duration // for all tests
+	total time.Duration // shared by all tests
 	stop  time.Time     // shortly before the test binary would panic
-	left  time.Duration // until stop, when the call began
+	left  time.Duration // from the start of the call until stop
 }
 
-// timeoutOf reserves a tenth of the timeout, and at most ten seconds, for the last run and for the package's other kinds of
-// tests. All explorations stop at the same time.
+// timeoutOf returns t's timeout. It reserves a tenth of it, up to ten seconds,
+// for the last run and the package's other tests. All explorations stop at the
+// same time.
 func timeoutOf(t *testing.T) timeout {
 	deadline, ok := t.Deadline()
 	if !ok {
@@ -83,14 +87,15 @@ func timeoutOf(t *testing.T) timeout {
 	return timeout{total, stop, time.Until(stop)}
 }
 
-// describe says that the timeout has ended an exploration before its required runs, and what to do about it.
+// describe explains that the timeout stopped an exploration before it finished
+// its required runs, and suggests what to do.
 func (limit timeout) describe(result appcheck.Result, bounds appcheck.Bounds) string {
 	var lines []string
 	if limit.left < min(limit.total/2, max(adviceAfter, bounds.Sample)) {
 		lines = append(lines, wrap(i18n.Sprintf(startedLate, trace.Seconds(limit.total.Round(100*time.Millisecond)))))
 	}
 	switch runs := drawing.Thousands(result.Runs); {
-	case result.Runs == 0 && len(lines) > 0: // the test has had no time at all
+	case result.Runs == 0 && len(lines) > 0: // the test got no time at all
 	case bounds.Sample > 0:
 		lines = append(lines, wrap(i18n.Sprintf(sampleIsCut, runs, bounds.Sample)))
 	default:

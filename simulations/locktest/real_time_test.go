@@ -14,10 +14,11 @@ import (
 	"redislocklab/simulations/internal/testlevel"
 )
 
-// childVariable is set in a second copy of the test binary, which runs TestChild with a timeout of its own.
+// childVariable is set in a second copy of the test binary, which runs
+// TestChild with a timeout of its own.
 const childVariable = "LOCKTEST_TEST_CHILD"
 
-// takeSteps is a test with three processes, each of which takes n steps.
+// takeSteps returns a test with three processes that take n steps each.
 func takeSteps(n int) func(*Run) {
 	return func(run *Run) {
 		for range 3 {
@@ -47,7 +48,8 @@ func TestChild(t *testing.T) {
 	t.Run("invalid", func(t *testing.T) { Explore(t, takeSteps(1), Sample(0)) })
 }
 
-// runChild returns the output of some subtests of TestChild, as one line.
+// runChild runs the given subtests of TestChild and returns their output as one
+// line.
 func runChild(t *testing.T, subtests, timeout string) string {
 	child := exec.Command(os.Args[0], "-test.v", "-test.parallel=2", "-test.run=^TestChild$/("+subtests+")", "-test.timeout="+timeout)
 	child.Env = append(os.Environ(), childVariable+"=1", "LAB_LANG=")
