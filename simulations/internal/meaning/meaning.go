@@ -96,7 +96,7 @@ type script struct {
 // labScripts are the scripts of the lab's locks, by the SHA-1 of their text. So a copy needs no entry, and neither a script
 // that a reader has changed nor another one with the same name gets a meaning that may be wrong.
 var labScripts = map[string]script{
-	"b48ac33d736e093911b1f1d1a09087cb5145b97f": {"stage3_lua/unlock.lua", oneOrZero(released, notOurs)},
+	"e064ca3812f9c22ddbd5002a0d9e0f3e6606534c": {"stage3_lua/unlock.lua", oneOrZero(released, notOurs)},
 	"4635158f0ca447dbb30bbeeaab22c210bda9d3bb": {"stage4_blocking/lock.lua", zeroOrWait},
 	"fdbaa02c55265cbe12f4a93c45aded31ea7bd8f9": {"stage4_blocking/unlock.lua", oneOrZero(released, notOurs)},
 	"2db789b6f46c5ba57433e77dd75ce23400ac18cd": {"stage5_renewal/extend.lua", oneOrZero(renewed, notOurs)},
