@@ -93,7 +93,7 @@ func TestLuaAllowsLateWrite(t *testing.T) {
 	require.Equal(t, "B", event(t, release.Trace, "A", "unlock.lua -> 0").Owner)
 	write := run(t, "article1/lua", judge.Fenced, lateWrite)
 	require.Equal(t, verdict.Broken, write.Verdict)
-	require.Contains(t, write.Violation.Text, "accepted a write by A after one by a newer holder")
+	require.Contains(t, write.Violation.Text, "accepted A's write after a newer holder's write")
 }
 
 // A script is atomic as article 1 defines it: no other command runs during it. But it is not rolled back: an

@@ -60,20 +60,20 @@ var scenarios = course.Add([]course.Race{
 	{
 		Scenario: world.Scenario{
 			Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost,
-			What: i18n.Mark("a failover loses the lock and the counter of its fencing tokens"),
+			What: i18n.Mark("a failover loses the lock and its fencing token counter"),
 		},
 		Breaks: []string{"fenced"},
 	},
 	{
 		Scenario: world.Scenario{
 			Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
-			What: i18n.Mark("a node crashes, and the lock continues with the others"),
+			What: i18n.Mark("a node crashes, and the lock keeps working on the others"),
 		},
 	},
 	{
 		Scenario: world.Scenario{
 			Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty,
-			What: i18n.Mark("a node loses its keys, and restarts before the lease ends"),
+			What: i18n.Mark("a node loses its keys and restarts before the lease expires"),
 		},
 		Breaks: []string{"quorum"},
 	},
@@ -86,7 +86,7 @@ var scenarios = course.Add([]course.Race{
 	{
 		Scenario: world.Scenario{
 			Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump,
-			What: i18n.Mark("the clock of a node jumps, and a lease ends too early there"),
+			What: i18n.Mark("a node's clock jumps, so the lease expires too early there"),
 		},
 		Breaks: []string{"quorum"},
 	},

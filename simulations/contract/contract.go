@@ -216,7 +216,7 @@ func (rt *ruleTest) await(limit time.Duration, done <-chan error, what string) e
 	case err := <-done:
 		return err
 	case <-time.After(limit):
-		rt.fail(what, i18n.Sprintf("an end within %s", limit), i18n.Text("none"))
+		rt.fail(what, i18n.Sprintf("it to finish within %s", limit), i18n.Text("none"))
 		return nil
 	}
 }
@@ -253,7 +253,7 @@ func (rt *ruleTest) inParallel(times int, do func(nth int) error) {
 // requireEnded checks that a context has ended, with this cause.
 func (rt *ruleTest) requireEnded(ctx context.Context, wanted error, situation string) {
 	rt.check(ctx != nil, "Context "+situation, i18n.Text("a context"), "nil")
-	rt.check(ctx.Err() != nil, "Context "+situation, i18n.Text("its end"), i18n.Text("a context that has not ended"))
+	rt.check(ctx.Err() != nil, "Context "+situation, i18n.Text("it to be cancelled"), i18n.Text("a context that is still active"))
 	rt.isError(context.Cause(ctx), wanted, "cause of Context "+situation)
 }
 

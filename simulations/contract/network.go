@@ -74,7 +74,7 @@ func (rt *ruleTest) cutForAWhile() {
 	p := rt.process()
 	p.wire.Cut()
 	done := rt.lockAsync(rt.ctx, p)
-	rt.check(len(done) == 0, what, i18n.Text("that it retries"), i18n.Text("its return"))
+	rt.check(len(done) == 0, what, i18n.Text("it to retry"), i18n.Text("an early return"))
 	p.wire.Mend()
 	rt.succeeds(lease/2, done, what)
 	rt.mustUnlock(p)

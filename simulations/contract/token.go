@@ -54,10 +54,10 @@ func (rt *ruleTest) newToken() {
 		rt.hasNoToken = first == second && rt.nextToken(rt.process()) == second
 	}
 	if !rt.hasNoToken {
-		rt.check(first != second, "tokens of two acquisitions", i18n.Text("two tokens"), i18n.Text("twice the same one"))
-		rt.check(len(second) >= token.MinLength, "length of the token", i18n.Text("enough letters to be unique"), second)
+		rt.check(first != second, "tokens of two acquisitions", i18n.Text("two different tokens"), i18n.Text("the same one twice"))
+		rt.check(len(second) >= token.MinLength, "length of the token", i18n.Text("enough characters to be unique"), second)
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
-		rt.check(other != first, "first tokens of two processes", i18n.Text("two tokens"), i18n.Text("twice the same one"))
+		rt.check(other != first, "first tokens of two processes", i18n.Text("two different tokens"), i18n.Text("the same one twice"))
 	}
 }
 
@@ -105,7 +105,7 @@ func (rt *ruleTest) unlockEnded() {
 	sent := p.wire.Sent()
 	err := p.Unlock(ended)
 	rt.isError(err, context.Canceled, what)
-	rt.check(strings.Contains(err.Error(), "before anything was sent"), what, i18n.Text("an error that says that nothing was sent"), describe(err))
+	rt.check(strings.Contains(err.Error(), "before anything was sent"), what, i18n.Text("an error saying that nothing was sent"), describe(err))
 	rt.sends(0, p.wire, sent, what)
 	rt.mustUnlock(p, "after one with a context that had ended")
 }

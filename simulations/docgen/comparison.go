@@ -32,21 +32,21 @@ var (
 // purposes and demands return the rows of that table which no run fills. Each has a cell for each stage.
 func purposes() [][]string {
 	return [][]string{{
-		i18n.Text("Adds"), i18n.Text("one SET with NX and a TTL"), i18n.Text("an owner token"), i18n.Text("a Lua script for the release"),
+		i18n.Text("Adds"), i18n.Text("one SET with NX and a TTL"), i18n.Text("an owner token"), i18n.Text("a Lua unlock script"),
 		i18n.Text("waiting, with a timeout"), i18n.Text("a watchdog that renews the lease"),
 	}, {
-		i18n.Text("Suitable for"), i18n.Text("lessons only"), i18n.Text("lessons only"), i18n.Text("short work, without waiting"),
+		i18n.Text("Suitable for"), i18n.Text("learning only"), i18n.Text("learning only"), i18n.Text("short work, without waiting"),
 		i18n.Text("short work, with waiting"), i18n.Text("long work"),
 	}}
 }
 
 func demands() [][]string {
 	return [][]string{{
-		i18n.Text("Needs from Redis"), "2.6.12", "7.0", i18n.Text("7.0, scripts"),
-		i18n.Text("6.0.6, scripts, one connection per waiter"), i18n.Text("the same, and one command per third of the TTL"),
+		i18n.Text("Redis requirements"), "2.6.12", "7.0", i18n.Text("7.0, scripts"),
+		i18n.Text("6.0.6, scripts, one connection per waiter"), i18n.Text("the same, plus one command every third of the TTL"),
 	}, {
-		i18n.Text("The caller must"), i18n.Text("retry, and finish within the lease"), i18n.Text("the same"), i18n.Text("the same"),
-		i18n.Text("finish within the lease"), i18n.Text("use `WithLock`, and stop when told"),
+		i18n.Text("The caller must"), i18n.Text("retry and finish within the lease"), i18n.Text("the same"), i18n.Text("the same"),
+		i18n.Text("finish within the lease"), i18n.Text("use `WithLock` and stop when cancelled"),
 	}}
 }
 

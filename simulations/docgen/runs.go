@@ -52,7 +52,7 @@ func (g *Generator) Picture(run report.Run, text string) (string, error) {
 		return text, nil
 	}
 	image, err := g.image(run, "")
-	return image + "\n<details><summary>" + i18n.Text("The same as text") + "</summary>\n\n" + text + "\n</details>\n", err
+	return image + "\n<details><summary>" + i18n.Text("Text version") + "</summary>\n\n" + text + "\n</details>\n", err
 }
 
 // sideBySide shows a race on one or more locks, without its text. The pictures stand next to each other if the page is wide enough.

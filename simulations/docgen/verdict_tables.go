@@ -121,7 +121,7 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 
 	release := row(i18n.Text("Release guarantee: `misdelete`, `gc-pause` (stages 2 and 3)"), safeRelease.races...)
 	uniqueToken := cell(g.articleLock("try"), safeRelease.races) // the same script; the tests of articles run lua-acquire itself
-	release[3] = i18n.Sprintf("%s with a unique token; %s with the constant one of its demo", uniqueToken, release[3])
+	release[3] = i18n.Sprintf("%s with a unique token; %s with its demo's constant token", uniqueToken, release[3])
 
 	if release[1] != broken {
 		return "", errors.New("the runs no longer contradict article 2: correct the README")
@@ -130,14 +130,14 @@ func (g *Generator) article2Comparison([]string) (string, error) {
 
 	return markdownTable([][]string{
 		{"", i18n.Text("SETNX with EXPIRE"), "Redisson", "Lua"},
-		{i18n.Text("Complexity (not measured)"), i18n.Text("simple"), i18n.Text("simple, with the library"), i18n.Text("higher: you write scripts")},
+		{i18n.Text("Complexity (not measured)"), i18n.Text("simple"), i18n.Text("simple, with the library"), i18n.Text("higher: you write the scripts")},
 		row(i18n.Text("Atomicity: `crash-before-expire` (stage 1)"), atomicAcquisition.races...),
 		row(i18n.Text("Renewal: `overrun` (stage 5)"), renewal.races...),
 		release,
 		{i18n.Text("Performance: commands to acquire and release"), fmt.Sprint(g.roundTrips(setnx)), redissonCommands, fmt.Sprint(g.roundTrips(lua))},
 		{i18n.Text("Dependencies (not measured)"), i18n.Text("a Redis client"), i18n.Text("Redisson, in Java"), i18n.Text("a Redis client")},
 		{
-			i18n.Text("Suitable for (our conclusion)"), i18n.Text("lessons only") + disagrees,
+			i18n.Text("Suitable for (our conclusion)"), i18n.Text("learning only") + disagrees,
 			i18n.Text("long work, with waiting (stage 5)"), i18n.Text("short work, without waiting (stage 3)"),
 		},
 		row(i18n.Text("Error handling: `lost-reply` (stage 4)"), "lost-reply"),

@@ -66,7 +66,11 @@ func lanesOf(tr trace.Trace, also ...string) table {
 	spare := columns - clockColumns - t.span(0, len(t.names)) - len("  ") - len("owner")
 	longestNote := 0
 	for _, e := range tr {
-		longestNote = max(longestNote, Width(note(e)))
+		width := Width(note(e))
+		if e.Kind == trace.LeaseEnded { // its note moves closer to the owner instead of making a lane narrower
+			width = min(width, len("<- was B's"))
+		}
+		longestNote = max(longestNote, width)
 	}
 	t.extra = max(0, min(spare-longestNote, widestLane-t.width))
 	return t

@@ -87,6 +87,19 @@ func TestConflictsFitTheLine(t *testing.T) {
 	}
 }
 
+// The note about an expired lease fits beside any number of lanes and leaves the last lane room for a common command.
+func TestExpiryFitsWithoutWrapping(t *testing.T) {
+	run := trace.Trace{{Kind: trace.Stepped, Actor: "C", Call: "lock.lua -> acquired"}, {Kind: trace.LeaseEnded}}
+	require.Contains(t, drawing.Lanes(run, "A", "B"), "lock.lua -> acquired")
+	for _, others := range [][]string{nil, {"A"}, {"A", "B"}, {"A", "B", "D"}} {
+		lanes := drawing.Lanes(run, others...)
+		require.Contains(t, lanes, " lease expires\n")
+		for line := range strings.Lines(lanes) {
+			require.LessOrEqual(t, drawing.Width(strings.TrimSuffix(line, "\n")), 78, line)
+		}
+	}
+}
+
 func TestLongResultIsWrappedBetweenWords(t *testing.T) {
 	require.Equal(t, []string{"script 1", "  -> ERR value is", "  not an integer"}, drawing.Wrap("script 1", "ERR value is not an integer", 19))
 }

@@ -79,7 +79,7 @@ func newExplorer(t *testing.T, subject locks.Subject, bounds Bounds, o options) 
 	}
 }
 
-const pollsTooOften = "a waiter polls too often to try every interleaving; let it sleep longer between two attempts"
+const pollsTooOften = "a waiter polls too often to try every interleaving; make it sleep longer between attempts"
 
 // explore searches until there is a result. Each case below ends the exploration, or is a reason to
 // search once more from the start.

@@ -34,7 +34,7 @@ type repeatability struct {
 
 const (
 	randomReason = "the lock is random: the same schedule does not lead to the same run"
-	countsReason = "the lock declares that it only counts the answers of its servers, but it does more, or it is random"
+	countsReason = "the lock declares that it only counts its servers' replies, but it does more, or it is random"
 )
 
 // irreproducibleReason says why a lock with irreproducible runs is not judged.

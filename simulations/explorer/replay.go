@@ -41,7 +41,7 @@ func ParseSchedule(text string) ([]string, error) {
 
 func checkSchedule(text string) error {
 	if !lockSchedule.MatchString(text) {
-		return i18n.Errorf("%q is no schedule: it has steps like A, A2, Ac, B, t (simulations/docs/races.md)", schedule.Abbreviate(text))
+		return i18n.Errorf("%q is not a schedule; use steps like A, A2, Ac, B, t (simulations/docs/races.md)", schedule.Abbreviate(text))
 	}
 	return nil
 }

@@ -97,7 +97,7 @@ func (j *Judge) handOver(h *Holder) {
 // it already.
 func (j *Judge) checkAdmitted(h, holder *Holder) {
 	if by := h.TakenBy; by != nil {
-		j.violate(OwnerOnly, trace.KeyDeleted, h, 0, i18n.Sprintf("a command of %s freed the lock that %s was acquiring", by.Name, h.Name))
+		j.violate(OwnerOnly, trace.KeyDeleted, h, 0, i18n.Sprintf("%s's command freed the lock that %s was acquiring", by.Name, h.Name))
 	}
 	if holder != nil {
 		j.violate(OwnerOnly, trace.Overlap, holder, j.ownerSince(holder), i18n.Sprintf("%s acquired the lock that %s holds", h.Name, holder.Name))

@@ -43,7 +43,7 @@ func (j *Judge) checkHandoff() {
 		j.Record(nil, trace.Event{Kind: trace.StillFree})
 		text := i18n.Sprintf("the lock was free for %s while a process waited for it", trace.Seconds(j.free.total))
 		if j.admission != nil && !j.admission().Free {
-			text = i18n.Sprintf("no process has held the lock for %s, but the process that waits does not acquire it", trace.Seconds(j.free.total))
+			text = i18n.Sprintf("no process has held the lock for %s, but the waiter does not acquire it", trace.Seconds(j.free.total))
 		}
 		j.violate(BoundedWait, trace.FreeTooLong, nil, j.ownerSince(nil), text)
 	}

@@ -163,5 +163,5 @@ func (j *Judge) End() {
 }
 
 func (j *Judge) stillWaiting(h *Holder) {
-	j.violate(BoundedWait, trace.StillWaiting, h, 0, i18n.Sprintf("%s is still waiting, but its timeout ended at %s", h.Name, trace.Seconds(h.BudgetEnd)))
+	j.violate(BoundedWait, trace.StillWaiting, h, 0, i18n.Sprintf("%s is still waiting, but its timeout expired at %s", h.Name, trace.Seconds(h.BudgetEnd)))
 }

@@ -39,10 +39,10 @@ var meanings = []struct {
 	{OwnerOnly, i18n.Mark("no command deletes or changes a key that another process set.")},
 	{Exclusion, i18n.Mark("two processes are never in the critical section at the same time, unless one is paused or was told that its lock is lost.")},
 	{NoOrphan, i18n.Mark(CrashHalf + " A lock that can wait also promises that a lost reply does not lock out the process that sent the command.")},
-	{BoundedWait, i18n.Mark("a wait ends within its timeout, and a free lock reaches a waiter in less than half a second.")},
-	{Told, i18n.Mark("a holder that is not paused is told of a loss before another process can acquire the lock.")},
+	{BoundedWait, i18n.Mark("no wait outlasts its timeout, and a waiter gets a free lock in less than half a second.")},
+	{Told, i18n.Mark("unless it is paused, a holder learns that it lost the lock before another process can acquire it.")},
 	{Honest, i18n.Mark("no process is refused, or told that it does not hold the lock, because of its own earlier command.")},
-	{Fenced, i18n.Mark("the resource rejects writes from a holder older than one that it has seen.")},
+	{Fenced, i18n.Mark("once the resource has seen a newer holder, it rejects writes from older ones.")},
 }
 
 // Invariants are all promises except Sound.

@@ -28,7 +28,7 @@ func (j *Judge) Step(ready, over func(*Holder) bool) {
 		}
 	case h.Inside || h.LostOne || ready(h): // it may still release the lock, or learn that it has it
 	case over(h):
-		j.violate(NoOrphan, trace.NotReleased, h, j.ownerSince(h), i18n.Sprintf("%s has finished, but has not released its lock", h.Name))
+		j.violate(NoOrphan, trace.NotReleased, h, j.ownerSince(h), i18n.Sprintf("%s finished without releasing its lock", h.Name))
 	case h.Waits && j.clock()-j.ownedSince > Promptly:
 		j.violate(NoOrphan, trace.OwnKey, h, j.ownerSince(h), i18n.Sprintf("%s is locked out by its own key", h.Name))
 	}
@@ -42,7 +42,7 @@ func (j *Judge) blocksFor(h *Holder) string {
 	case j.LeaseEnd() == 0:
 		return i18n.Sprintf("%s crashed, and its lock never expires", h.Name)
 	}
-	return i18n.Sprintf("%s crashed, and its lock stays for %s, although its TTL was %s", h.Name, trace.Seconds(j.LeaseEnd()-h.Died), trace.Seconds(h.TTL))
+	return i18n.Sprintf("%s crashed, and its lock stays for %s although its TTL was %s", h.Name, trace.Seconds(j.LeaseEnd()-h.Died), trace.Seconds(h.TTL))
 }
 
 // NextCheck is when Step must be called again, if nothing happens until then; 0: it need not be.
@@ -63,21 +63,21 @@ func (j *Judge) Endless() {
 		}
 	}
 	j.Require(Sound)
-	j.violate(Sound, trace.EndlessCall, nil, 0, i18n.Text("a call does not return, or never stops sending commands"))
+	j.violate(Sound, trace.EndlessCall, nil, 0, i18n.Text("a call never returns or never stops sending commands"))
 }
 
 // NotReleased reports that all programs have ended, and a TTL has passed since. The lock must be free.
 func (j *Judge) NotReleased() {
 	if h := j.owner; h != nil {
-		j.violate(NoOrphan, trace.NeverExpires, h, j.ownerSince(h), i18n.Sprintf("%s has finished, and its lock outlives its TTL", h.Name))
+		j.violate(NoOrphan, trace.NeverExpires, h, j.ownerSince(h), i18n.Sprintf("%s finished, and its lock outlives its TTL", h.Name))
 	} else if j.admission != nil && !j.admission().Free {
-		j.violate(NoOrphan, trace.NeverExpires, nil, 0, i18n.Text("no process holds the lock, but no process can acquire it"))
+		j.violate(NoOrphan, trace.NeverExpires, nil, 0, i18n.Text("no process holds the lock, yet none can acquire it"))
 	}
 }
 
 // StillSends reports that the program of h has ended, and its lock has a command to send.
 func (j *Judge) StillSends(h *Holder) {
-	j.violate(NoOrphan, trace.SendsAfterEnd, h, 0, i18n.Sprintf("%s has finished, but its lock still sends commands", h.Name))
+	j.violate(NoOrphan, trace.SendsAfterEnd, h, 0, i18n.Sprintf("%s finished, but its lock still sends commands", h.Name))
 }
 
 // State is what the judge knows and Redis does not hold, as text: two judges with the same State decide

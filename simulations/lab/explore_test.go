@@ -123,7 +123,7 @@ func TestExplorationsDoNotContradictRaces(t *testing.T) {
 			}
 			require.Equal(t, judge.NoOrphan, run.Violation.Invariant, "%s on %s", race.Name, lock.Name)
 			require.Contains(t, explored, noOrphanMeans(), "%s on %s", race.Name, lock.Name)
-			require.Contains(t, oneLine(run.String()), "Only locks that can wait promise this half", "%s on %s", race.Name, lock.Name)
+			require.Contains(t, oneLine(run.String()), "half of no-orphan applies only to locks that can wait", "%s on %s", race.Name, lock.Name)
 		}
 	}
 }

@@ -106,7 +106,7 @@ func TestCommandsRefuseBadArguments(t *testing.T) {
 		"explore 3 2 -1":     "EXPIRIES=-1",
 		"explore 3 2 1 1.5":  "FAULTS=1.5",
 		"replay 2":           "usage",
-		"replay 2 AXB":       `"AXB" is no schedule`,
+		"replay 2 AXB":       `"AXB" is not a schedule`,
 		"replay 2 AAAAA":     "step 5 of AAAAA",
 		"replay 3 ABC 2":     "step 3 of ABC",
 		"report 2":           "SCHEDULE=",

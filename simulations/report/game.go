@@ -94,7 +94,7 @@ func moveOf(step explorer.GraphStep) gameMove {
 
 func wordsOf(e trace.Event) string {
 	if e.Kind == trace.LeaseEnded {
-		return i18n.Text("lease ends")
+		return i18n.Text("lease expires")
 	}
 	e.Against = 0 // the other event is not in this trace
 	step := drawing.Steps(trace.Trace{e})[0]

@@ -62,7 +62,7 @@ func TestRaceBetweenTwoLines(t *testing.T) {
 	require.Equal(t, `func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 owner, err := l.client.Get(ctx, key(l.name)).Result() [A GET]
 A> paused before DEL
-> the lease ends
+> the lease expires
 B> SET NX PX 10s
 B> working
 A> resumes

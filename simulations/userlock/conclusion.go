@@ -185,7 +185,7 @@ func (c Conclusion) whyIncomplete() (why cause.Cause, reason string) {
 	switch {
 	case len(c.Violations) > 0:
 	case c.Incomplete:
-		return cause.SkippedSteps, i18n.Text("the judge has skipped some steps")
+		return cause.SkippedSteps, i18n.Text("the judge skipped some steps")
 	case last.Verdict == verdict.Stopped:
 		return cause.TooManySchedules, c.Untried()
 	case last.Verdict == verdict.Broken:

@@ -62,7 +62,7 @@ func TestConclude(t *testing.T) {
 		},
 		"skipped steps": {
 			judged:  Judged{Incomplete: true, Findings: []Finding{exploration(verdict.Holds, "", judge.OwnerOnly)}},
-			verdict: verdict.NotJudged, reason: "the judge has skipped some steps",
+			verdict: verdict.NotJudged, reason: "the judge skipped some steps",
 		},
 		"a program that ends, after races that hold": {
 			judged: Judged{Reason: "the program has ended", Promises: promises{judge.OwnerOnly},
@@ -93,7 +93,7 @@ func TestConclude(t *testing.T) {
 		},
 		"too many interleavings": {
 			judged:  Judged{Findings: []Finding{exploration(verdict.Stopped, "", judge.OwnerOnly)}},
-			verdict: verdict.NotJudged, reason: "there are too many interleavings to try all; ACTORS=2 FAULTS=0 tries all, which may take long",
+			verdict: verdict.NotJudged, reason: "there are too many interleavings; ACTORS=2 FAULTS=0 tries them all, which may take a long time",
 		},
 		"a crash":  {judged: Judged{Crash: "It ends the process."}, verdict: verdict.Broken, broken: promises{judge.Sound}},
 		"a reason": {judged: Judged{Reason: "it opens a connection"}, verdict: verdict.NotJudged, reason: "it opens a connection"},

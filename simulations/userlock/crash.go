@@ -30,13 +30,13 @@ var crashes = map[cause.Cause]func(e exit, noun string) string{
 	cause.Fatal: endsTheProcess,
 	cause.Exit:  endsTheProcess,
 	cause.SilentExit: func(_ exit, noun string) string {
-		return i18n.Sprintf("The process ended during this step. Does the %s call os.Exit or log.Fatal?", noun)
+		return i18n.Sprintf("The process exited during this step. Does the %s call os.Exit or log.Fatal?", noun)
 	},
 	cause.Deadlock: func(e exit, noun string) string {
 		return i18n.Sprintf("The %s is blocked at %s: it waits for a mutex that another call holds.", noun, e.at)
 	},
 	cause.BlockedGoroutine: func(e exit, noun string) string {
-		return i18n.Sprintf("A goroutine of the %s never ends. It is blocked at %s (%s).", noun, e.at, e.detail)
+		return i18n.Sprintf("One of the %s's goroutines never exits. It is blocked at %s (%s).", noun, e.at, e.detail)
 	},
 	cause.OpenSubscription: func(_ exit, noun string) string {
 		return i18n.Sprintf("A subscription is never closed. Does every return path of the %s close it?", noun)
@@ -45,7 +45,7 @@ var crashes = map[cause.Cause]func(e exit, noun string) string{
 		return i18n.Sprintf("The %s uses more and more memory at %s.", noun, e.at)
 	},
 	cause.Stuck: func(e exit, noun string) string {
-		return i18n.Sprintf("The %s does not return from %s. Is there a loop without an end, or without a pause?", noun, e.at)
+		return i18n.Sprintf("The %s does not return from %s. Is there an infinite loop, or one that never sleeps?", noun, e.at)
 	},
 }
 
@@ -90,7 +90,7 @@ func (p *executable) culprit() cause.Culprit {
 }
 
 func (p *executable) notInLock(line string) exit {
-	return exit{cause: cause.EndedElsewhere, reason: i18n.Sprintf("the process ended, but not in the %s: %s", p.culprit().Noun(), line)}
+	return exit{cause: cause.EndedElsewhere, reason: i18n.Sprintf("the process exited, but not in the %s: %s", p.culprit().Noun(), line)}
 }
 
 // explainExit explains the end of a child process: by what it has reported, or else by what the Go runtime and package

@@ -67,7 +67,7 @@ func TestReasonOfALaterChildIsKeptUnlessTheLockIsBroken(t *testing.T) {
 		reason  string
 	}{
 		{holds, killed, verdict.NotJudged, "killed"},
-		{holds, exit{cause: cause.SilentExit}, verdict.NotJudged, "the judge has skipped some steps"},
+		{holds, exit{cause: cause.SilentExit}, verdict.NotJudged, "the judge skipped some steps"},
 		{broken, killed, verdict.Broken, ""},
 	} {
 		j := Judged{Findings: []Finding{test.earlier}}

@@ -106,13 +106,13 @@ func (c Conclusion) Untried() string {
 		actors, faults := max(f.Bounds.Actors, 2), f.Bounds.Faults
 		switch {
 		case full && faults > 0:
-			return i18n.Text("the judge has not enough memory for every interleaving with a fault; use smaller bounds")
+			return i18n.Text("the judge does not have enough memory for every interleaving with a fault; use smaller bounds")
 		case full:
-			return i18n.Text("the judge has not enough memory for every interleaving; use smaller bounds")
+			return i18n.Text("the judge does not have enough memory for every interleaving; use smaller bounds")
 		case faults > 0:
-			return i18n.Sprintf("there are too many interleavings with a fault to try all; ACTORS=%d FAULTS=%d tries all, which may take long", actors, faults)
+			return i18n.Sprintf("there are too many interleavings with a fault; ACTORS=%d FAULTS=%d tries them all, which may take a long time", actors, faults)
 		}
-		return i18n.Sprintf("there are too many interleavings to try all; ACTORS=%d FAULTS=%d tries all, which may take long", actors, faults)
+		return i18n.Sprintf("there are too many interleavings; ACTORS=%d FAULTS=%d tries them all, which may take a long time", actors, faults)
 	}
 	return ""
 }

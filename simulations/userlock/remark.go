@@ -16,7 +16,7 @@ func (f Finding) Remark() string {
 			"It can tell the two apart only if each acquisition has a new owner token.")
 	}
 	if f.renewalCreatesKey() {
-		return i18n.Text("A renewal has arrived late, and has created the key again. " +
+		return i18n.Text("A renewal arrived late and created the key again. " +
 			"It must extend the lease only if the key exists and still has its owner token.")
 	}
 	if f.acceptsErrorReply() {
@@ -27,11 +27,11 @@ func (f Finding) Remark() string {
 		return i18n.Text("The lock cancelled its Context although nothing had gone wrong, so its holder cannot finish its work.")
 	}
 	if f.Invariant == judge.Fenced && f.Run != nil && sequences.HasYear(f.Run.Schedule) {
-		return i18n.Text("The fencing token has begun again while the lock was idle. Its counter must stay for ever, without a TTL.")
+		return i18n.Text("The fencing tokens started over while the lock was idle. Their counter must be kept forever, without a TTL.")
 	}
 	if f.renewsAfterFailedUnlock() {
-		return i18n.Text("Unlock has failed, and the watchdog goes on renewing the lock. " +
-			"Callers do not repeat Unlock, so it must stop the watchdog even if the release fails.")
+		return i18n.Text("Unlock failed, and the watchdog keeps renewing the lock. " +
+			"Callers do not retry Unlock, so it must stop the watchdog even if the release fails.")
 	}
 	if f.Cause == cause.PanicUnacquired && f.Rule == "" {
 		return i18n.Text("The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there.")
@@ -39,13 +39,13 @@ func (f Finding) Remark() string {
 	switch unlock, found := f.unlockWithEndedContext(); {
 	case f.conflict().Conflict.Kind == trace.GaveUpEarly:
 		return i18n.Text("Lock gives up by itself, for example after a fixed number of tries. " +
-			"Let it try until its context ends. If the limit is intended, callers must expect that error, and the verdict stays BROKEN.")
+			"Make it retry until its context is done. If the limit is intended, callers must expect that error, and the verdict stays BROKEN.")
 	case !found:
 		return ""
 	case unlock.Error != cause.ReturnedEarly:
-		return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
-			"It must release the lock all the same: context.WithoutCancel")
+		return i18n.Text("Unlock gets the wait's context, which can be cancelled while the holder works. " +
+			"It must release the lock anyway, so use context.WithoutCancel.")
 	}
-	return i18n.Text("Unlock gets the context of the wait, which can end while the holder works. " +
-		"It must release the lock all the same, and not return early with the error of that context.")
+	return i18n.Text("Unlock gets the wait's context, which can be cancelled while the holder works. " +
+		"It must release the lock anyway instead of returning early with that context's error.")
 }

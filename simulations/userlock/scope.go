@@ -97,15 +97,15 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, c.Unseen)
 	}
 	if c.Verdict == verdict.Holds && c.Renews != nil && !c.selected && !slices.Contains(c.Promises, judge.Told) {
-		sentences = append(sentences, i18n.Text("Whether the watchdog goes on after a failed renewal."))
+		sentences = append(sentences, i18n.Text("Whether the watchdog continues after a failed renewal."))
 	}
 	if c.selected {
 		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}
 	switch untried := c.Untried(); {
 	case c.lastExploration().Cause == cause.KnownUnsafe:
-		sentences = append(sentences, i18n.Text("Other interleavings: the judge has skipped them, because the lock has already failed to protect a holder. "+
-			"SHOW=all tries them, and may find more violations, or worse ones."))
+		sentences = append(sentences, i18n.Text("Other interleavings: the judge skipped them because the lock had already failed to protect a holder. "+
+			"SHOW=all tries them and may find more violations, or worse ones."))
 	case untried != "" && c.Verdict == verdict.Broken: // a longer run would not change the verdict
 		sentences = append(sentences, i18n.Text("The interleavings that remained when the search reached its limit. They may show more violations."))
 	case untried != "":
@@ -113,9 +113,9 @@ func (c Conclusion) notTested() (sentences []string) {
 	case c.RealTime != "":
 		sentences = append(sentences, i18n.Text("Other interleavings and sequences of calls, and the general rules."))
 	case c.Findings != nil && !c.lastExploration().hasVerdict():
-		sentences = append(sentences, i18n.Text("Interleavings other than those of the races: the search through all of them has no result."))
+		sentences = append(sentences, i18n.Text("Interleavings other than those of the races, because the exhaustive search gave no result."))
 	case slices.Contains(c.Methods, "Lock") && !slices.Contains(c.Explorations[0].Checked, judge.BoundedWait) && !c.selected:
-		sentences = append(sentences, i18n.Text("Other interleavings of a process that waits."))
+		sentences = append(sentences, i18n.Text("Other interleavings that involve a waiter."))
 	case c.Verdict == verdict.Holds:
 		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and other sequences of calls."))
 	}
@@ -178,18 +178,18 @@ func (c Conclusion) assumptions() []string {
 		return nil
 	}
 	sentences := []string{
-		i18n.Sprintf("The client gives up a command after %s. With a longer read timeout, or none, calls can take longer.", sim.DefaultReadTimeout),
+		i18n.Sprintf("The client gives up on a command after %s. With a longer read timeout, or none, calls can take longer.", sim.DefaultReadTimeout),
 		i18n.Text("All clocks run at the same speed, and Redis does not lose the key."),
 	}
 	if c.Lease != "" {
-		sentences = append(sentences, c.Lease, i18n.Text("Callers know this lease. The times of the races are stretched with it."))
+		sentences = append(sentences, c.Lease, i18n.Text("Callers know this lease. The timing of the races is scaled to match it."))
 	}
 	if slices.Equal(c.Renews, []string{"Lock"}) {
 		sentences = append(sentences, i18n.Text("Callers use Lock for long work, because TryLock starts no watchdog."))
 	}
 	sentences = append(sentences, c.reentry()...)
 	if c.BoundToContext {
-		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because the watchdog ends with it."))
+		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because cancelling it stops the watchdog."))
 	}
 	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.panicked() && f.InvalidArguments }) {
 		sentences = append(sentences, i18n.Text("Callers pass valid arguments, for example no nil client."))

@@ -128,7 +128,7 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 	switch {
 	case o.Remaining == 0:
 	case state.ExitCode() < 0: // killed, though not by the judge
-		o.exit.cause, o.exit.reason = cause.Killed, i18n.Sprintf("the system ended the judge's process (%s); is there enough memory?", state)
+		o.exit.cause, o.exit.reason = cause.Killed, i18n.Sprintf("the system killed the judge's process (%s); is there enough memory?", state)
 	case secondRegistration.MatchString(output):
 		o.Printed = ""
 		o.exit.cause, o.exit.reason = cause.RegistersTwice, i18n.Sprintf("%s registers a name in a package that all simulated processes share", p.culprit().Name())

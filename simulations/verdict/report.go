@@ -126,7 +126,7 @@ func OfProblem(problem *bubble.Problem) Report {
 }
 
 // secondHalf explains why a lock can break no-orphan in a race, and keep it in every interleaving.
-const secondHalf = "Only locks that can wait promise this half of no-orphan, about lost replies."
+const secondHalf = "The lost-reply half of no-orphan applies only to locks that can wait."
 
 // String draws the timeline in the language of the output. Below it is the promise that was broken, if one was.
 func (r Report) String() string {
@@ -144,7 +144,7 @@ func (r Report) String() string {
 func (r Report) Parts() (timeline trace.Trace, sentences string) {
 	switch r.Verdict {
 	case NotOffered:
-		return nil, i18n.Sprintf("Not for this lock: %s.", r.Reason) + "\n"
+		return nil, i18n.Sprintf("Not applicable: %s.", r.Reason) + "\n"
 	case NotJudged:
 		if r.Lacks != "" {
 			return nil, i18n.Sprintf("The embedded Redis does not support %s.", i18n.Lookup(r.Lacks)) + "\n" +
@@ -163,7 +163,7 @@ func (r Report) Parts() (timeline trace.Trace, sentences string) {
 			text += lines + "\n"
 		}
 		if r.Tries > 0 {
-			text += i18n.Sprintf("The lock is nondeterministic: this run broke the promise at attempt %d.", r.Tries) + "\n"
+			text += i18n.Sprintf("The lock is nondeterministic: this run broke the promise on attempt %d.", r.Tries) + "\n"
 		}
 		return r.Trace, text
 	}

@@ -55,7 +55,7 @@ var otherDesigns = []answer{
 		}
 	}
 ` + returnError})},
-	{exercise: 2, name: "a lost lock that counts as held", breaks: "the contract", rule: "After the end of the lease", edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"),
+	{exercise: 2, name: "a lost lock that counts as held", breaks: "the contract", rule: "After the lease expires", edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"),
 		edit{plainDelete, `	owner, err := l.client.Get(ctx, key(l.name)).Result()
 	if err != nil && !errors.Is(err, redis.Nil) {
 		return err

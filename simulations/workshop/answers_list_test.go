@@ -80,7 +80,7 @@ var answers = []answer{
 	}
 `},
 	}},
-	{exercise: 3, name: "a script that does not compare", breaks: "the contract", rule: "one letter differs", edits: []edit{
+	{exercise: 3, name: "a script that does not compare", breaks: "the contract", rule: "one character differs", edits: []edit{
 		{getCompareDel, "deleted, err := l.client.Eval(ctx, \"return redis.call('DEL', KEYS[1])\", []string{key(l.name)}).Int64()\n"},
 	}},
 	{exercise: 3, name: "a constant token", breaks: "the contract", rule: "TryLock returns false", edits: []edit{

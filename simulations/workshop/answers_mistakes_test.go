@@ -48,7 +48,7 @@ var beginners = []answer{
 		transcript: "A    EVAL KEYS[1] = name ARGV[1] = <token1> -> 0\n",
 		edits:      []edit{{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{l.name}, l.token).Int64()\n"}},
 	}, {
-		exercise: 3, name: "prints in a rule", breaks: "the contract", rule: "one letter differs", onlyPrinted: "unlock",
+		exercise: 3, name: "prints in a rule", breaks: "the contract", rule: "one character differs", onlyPrinted: "unlock",
 		edits: []edit{{getCompareDel, "println(\"unlock\")\ndeleted, err := l.client.Del(ctx, key(l.name)).Result()\n"}},
 	}, {
 		exercise: 2, name: "prints in a race", breaks: "crash-before-expire", onlyPrinted: "refused",
@@ -81,7 +81,7 @@ var crashes = []answer{
 		{"// Lock is the lock at", "func init() { panic(\"early\") }\n\n// Lock is the lock at"},
 	}},
 	{exercise: 2, name: "much memory", crash: "The lock uses more and more memory at stage2_owner_token/exercise/lock.go:4", edits: inTryLock("for b := [][]byte{}; l.name != \"\"; {\n\t\tb = append(b, make([]byte, 1<<26))\n\t}")},
-	{exercise: 2, name: "an endless loop that prints", crash: "a loop without an end", printed: "waiting\nwaiting\n", edits: inTryLock("for l.name != \"\" {\n\t\tprintln(\"waiting\")\n\t}")},
+	{exercise: 2, name: "an endless loop that prints", crash: "an infinite loop", printed: "waiting\nwaiting\n", edits: inTryLock("for l.name != \"\" {\n\t\tprintln(\"waiting\")\n\t}")},
 	{exercise: 2, name: "a token for each Lock", breaks: "the contract", rule: "a new token", edits: []edit{
 		ownToken, ownField, ownNoField, ownImport, ownReset, asksFirst,
 		{"return &Lock{client: client, name: name}", "return &Lock{client: client, name: name, own: rand.Text()}"},

@@ -225,7 +225,7 @@ var wrongHandlers = []handlerAnswer{
 	{13, "keeps the inner lock", checkBuyer + stage5Lock + sell, "double-click", twoForAnn},
 	{13, "unlocks in between", "{" + stage5Lock + checkBuyer + "lock.Unlock(ctx) }\n" + stage5Lock + sell, "double-click", twoForAnn},
 	{13, "locks the same *Lock twice", stage5Lock + checkBuyer + "err := lock.Lock(ctx, ttl)" + orReturn + sell, "one-buyer", "0 of 1 requests"},
-	{13, "waits for its own lease to end", "{" + stage4Lock + "}\n" + checkBuyer + stage4Lock + sell, "in-turn", "has not ended"},
+	{13, "waits for its own lease to end", "{" + stage4Lock + "}\n" + checkBuyer + stage4Lock + sell, "in-turn", "has not finished"},
 	{14, "has a longer TTL", swap(stage5Lock, "ttl", "time.Minute") + plainSale, "long-pause", oversold},
 	{14, "has a TTL of a day", swap(stage5Lock, "ttl", "24*time.Hour") + plainSale, "long-pause", oversold},
 	{14, "checks the context", stage5Lock + "ctx = lock.Context()\n" + readStock + inTx("err = ctx.Err()"+orReturn+writeSale), "long-pause", oversold},

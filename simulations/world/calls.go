@@ -170,7 +170,7 @@ func (a *Actor) watchLoss(held context.Context, epoch int) {
 // causeOfLoss returns why the Context of a lock has ended; "" if that is unknown.
 func causeOfLoss(held context.Context) string {
 	if context.Cause(held) == errLockReturned {
-		return i18n.Text("the context passed to Lock has ended")
+		return i18n.Text("the context passed to Lock is done")
 	}
 	return ""
 }

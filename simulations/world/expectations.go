@@ -27,7 +27,7 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 	other, run := w.judge.Owner(), w.Trace()
 	ownerIsFar := other != nil && other.Far
 	if !run.HasFault() && !run.Has(trace.Stopped) && !ownerIsFar {
-		w.abandon(i18n.Text("a process does not hold the lock when the race needs that"))
+		w.abandon(i18n.Text("a process does not hold the lock when the race needs it to"))
 	}
 	w.checkCallsInTime(actors)
 	panic(endOfScenario{})

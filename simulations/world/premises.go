@@ -18,7 +18,7 @@ type realClock interface {
 
 // missPremise reports a run in real time as untested. The run continues, because it may still break a promise.
 func (w *World) missPremise() {
-	w.realClock.MissPremise(i18n.Text("a process does not hold the lock when the race needs that"))
+	w.realClock.MissPremise(i18n.Text("a process does not hold the lock when the race needs it to"))
 }
 
 // mustTakeOver reports whether a race in real time relies on the success of the attempt that this process begins now.

@@ -77,7 +77,7 @@ func TestFaultsOfAProcess(t *testing.T) {
 0s | working A
 3.333s extend.lua -> renewed A
 5s crashes A
-13.333s - lease ends`},
+13.333s - lease expires`},
 		{"a request in flight arrives although its process crashes", 3, whileInFlight((*world.Actor).Kill), `
 0.2s crashes -
 0.4s SET NX PX 10s -> acquired A`},

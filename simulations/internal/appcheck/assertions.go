@@ -58,7 +58,7 @@ func (e *exploration) lookBeforeAssertions(x *execution) error {
 	return nil
 }
 
-const assertedLate = "(the assertions have waited %s for a goroutine)"
+const assertedLate = "(the assertions waited %s for a goroutine)"
 
 // excuseDelay lets a run pass whose assertions fail only because they have waited for goroutines, as when a key has
 // expired meanwhile: they hold without the delay, and fail after it even if the goroutines do nothing.

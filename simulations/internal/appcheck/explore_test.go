@@ -165,7 +165,7 @@ func TestWorkLimit(t *testing.T) {
 
 func TestReplayRejectsOtherSchedules(t *testing.T) {
 	for text, want := range map[string]string{
-		"A B": "is no schedule", "AC": "step 2, C,", "A0": "step 1, A0,", "At": "step 2, t,", "Ar": "step 1, Ar,",
+		"A B": "is not a schedule", "AC": "step 2, C,", "A0": "step 1, A0,", "At": "step 2, t,", "Ar": "step 1, Ar,",
 		"AABB": "step 4, B,", strings.Repeat("y", 500): "y…",
 	} {
 		_, err := Replay(t, lastTicket(2, sell), DefaultBounds(), text)

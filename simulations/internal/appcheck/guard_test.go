@@ -60,7 +60,7 @@ func TestRefusals(t *testing.T) {
 		}), "needs a sleep"},
 		"a goroutine without the context": {processes(func(context.Context, *redis.Client) {
 			go Step(context.Background(), "write")
-		}), "cannot tell its process"},
+		}), "cannot tell which process called it"},
 		"the client of the setup": {func(run *Run) {
 			processes(func(ctx context.Context, _ *redis.Client) { run.Redis().Incr(ctx, "n") })(run)
 		}, `run.Redis at guard_test.go:\d+`},
@@ -78,7 +78,7 @@ func TestRefusals(t *testing.T) {
 		"a second Wait":      {func(run *Run) { processes(idle)(run); run.Wait() }, "run.Wait once"},
 		"no process":         {processes(), "one to four"},
 		"five processes":     {processes(idle, idle, idle, idle, idle), "one to four"},
-		"a blocked test":     {func(*Run) { <-make(chan int) }, `blocked for ever at guard_test.go:\d+`},
+		"a blocked test":     {func(*Run) { <-make(chan int) }, `blocked forever at guard_test.go:\d+`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "a mutex" && name != "a socket" && name != "HTTP" {

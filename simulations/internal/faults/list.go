@@ -127,7 +127,7 @@ var All = []Fault{
 	{
 		ID: Failover, Effect: i18n.Mark("Redis loses its latest writes"),
 		Clause: i18n.Mark("Redis loses writes in a failover"),
-		Kind:   Kind{Bit: KindFailover, Option: "Failover", Name: i18n.Mark("failover of Redis")},
+		Kind:   Kind{Bit: KindFailover, Option: "Failover", Name: i18n.Mark("Redis failover")},
 	},
 	{
 		ID: LateRequest, Letter: "l", Effect: i18n.Mark("the client gives up, and Redis executes the request later"),
@@ -160,23 +160,23 @@ var All = []Fault{
 		},
 	},
 	{
-		ID: LateSubscription, Letter: "u", Effect: i18n.Mark("the subscriptions of the process take effect late"),
+		ID: LateSubscription, Letter: "u", Effect: i18n.Mark("the process's subscriptions take effect late"),
 		Clause: i18n.Mark("a subscription takes effect late"),
 		Kind:   Kind{KindLateSubscription, "LateSubscription", i18n.Mark("late subscription"), delay},
 		Where:  FirstStep, Delay: true,
 	},
 	{
-		ID: CallWithoutEffect, Letter: "n", Effect: i18n.Mark("a `Call` fails, and has no effect"),
-		Clause: i18n.Mark("a call fails without an effect"),
+		ID: CallWithoutEffect, Letter: "n", Effect: i18n.Mark("a `Call` fails and has no effect"),
+		Clause: i18n.Mark("a call fails with no effect"),
 		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
 	},
 	{
-		ID: CallWithEffect, Letter: "h", Effect: i18n.Mark("a `Call` has its effect, and then fails"),
-		Clause: i18n.Mark("a call fails after its effect"),
+		ID: CallWithEffect, Letter: "h", Effect: i18n.Mark("a `Call` takes effect and then fails"),
+		Clause: i18n.Mark("a call fails after taking effect"),
 		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
 	},
 	{
-		ID: CallWithLateEffect, Letter: "y", Effect: i18n.Mark("a `Call` fails, and has its effect later"),
+		ID: CallWithLateEffect, Letter: "y", Effect: i18n.Mark("a `Call` fails but takes effect later"),
 		Clause: i18n.Mark("a call fails and takes effect later"),
 		Kind:   failedCall, Where: OnlyCall, OnlyApplications: true,
 	},

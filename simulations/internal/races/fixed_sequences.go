@@ -15,7 +15,7 @@ func FixedSequences() []Race { return []Race{failedUnlock, tryAfterLoss, useAfte
 var failedUnlock = Race{
 	Scenario: world.Scenario{
 		Name:  "failed-unlock",
-		What:  i18n.Mark("Unlock fails, and is not repeated"),
+		What:  i18n.Mark("Unlock fails and is not retried"),
 		About: judge.NoOrphan,
 	},
 	Solution: "5",
@@ -36,7 +36,7 @@ var failedUnlock = Race{
 var tryAfterLoss = Race{
 	Scenario: world.Scenario{
 		Name:  "try-after-loss",
-		What:  i18n.Mark("the holder acquires again after a loss"),
+		What:  i18n.Mark("the holder reacquires a lock it lost"),
 		About: judge.Exclusion,
 	},
 	Solution: "5",

@@ -10,7 +10,7 @@ import (
 var longWork = Race{
 	Scenario: world.Scenario{
 		Name:  "long-work",
-		What:  i18n.Mark("the holder works, and another keeps trying"),
+		What:  i18n.Mark("the holder works while another retries"),
 		About: judge.Exclusion,
 	},
 	Solution: "5",

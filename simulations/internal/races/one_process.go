@@ -11,7 +11,7 @@ import (
 var oneProcess = Race{
 	Scenario: world.Scenario{
 		Name:       "one-process",
-		What:       i18n.Mark("two goroutines have a lock object each"),
+		What:       i18n.Mark("two goroutines each have a lock object"),
 		About:      judge.OwnerOnly,
 		OneProcess: true,
 	},

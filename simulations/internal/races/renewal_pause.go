@@ -13,7 +13,7 @@ import (
 var renewalPause = Race{
 	Scenario: world.Scenario{
 		Name:  "renewal-pause",
-		What:  i18n.Mark("the holder is paused inside a renewal"),
+		What:  i18n.Mark("the holder is paused during a renewal"),
 		About: judge.OwnerOnly,
 	},
 	Solution: "5",

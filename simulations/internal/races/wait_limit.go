@@ -12,7 +12,7 @@ import (
 var waitLimit = Race{
 	Scenario: world.Scenario{
 		Name:  "wait-limit",
-		What:  i18n.Mark("a wait reaches its timeout"),
+		What:  i18n.Mark("a wait times out"),
 		About: judge.BoundedWait,
 		Waits: true,
 	},

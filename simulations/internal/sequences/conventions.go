@@ -71,7 +71,7 @@ func (s *search) learn(more ...func(*run)) *verdict.Report {
 		}
 	}
 	if c.terms[tryLock].lease == 0 {
-		return &verdict.Report{Verdict: verdict.NotOffered, Reason: i18n.Text("the lock does not work in its plainest use")}
+		return &verdict.Report{Verdict: verdict.NotOffered, Reason: i18n.Text("the lock does not work even in the simplest case")}
 	}
 	if c.terms[tryLockLong].lease < 2*c.terms[tryLock].lease || !c.keyShows { // the TTL makes no known difference
 		delete(c.terms, tryLockLong)

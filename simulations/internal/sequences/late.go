@@ -120,7 +120,7 @@ func (r *run) deliverLate() {
 	if released && !r.isFree(a.name) && !r.over {
 		r.violate(violation{
 			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: a, against: a.entered,
-			text: i18n.Sprintf("a late renewal has brought back the lock that %s has released", a.label),
+			text: i18n.Sprintf("a late renewal brought back the lock that %s had released", a.label),
 		})
 	}
 	r.checkHolders()

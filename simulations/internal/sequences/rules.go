@@ -178,7 +178,7 @@ func (r *run) witnessAcquires(n *lockName) bool {
 func (r *run) checkHolders() {
 	for _, o := range r.all {
 		if o.toldFalsely > 0 {
-			text := i18n.Sprintf("the Context of %s has ended, although more than half of its lease is left", o.label)
+			text := i18n.Sprintf("%s's Context was cancelled although more than half of its lease was left", o.label)
 			if o.process.script == missing {
 				text = i18n.Sprintf("%s cannot renew its lease, although it can reach Redis", o.label)
 			}
@@ -203,13 +203,13 @@ func (r *run) checkOverlap(o *lockObject) {
 			deleted := overlap
 			deleted.promise, deleted.conflict, deleted.event = judge.OwnerOnly, trace.KeyDeleted, holder.removedAt
 			deleted.overlap = o.entered
-			deleted.text = i18n.Sprintf("a call of %s deleted the lock that %s holds", by.label, holder.label)
+			deleted.text = i18n.Sprintf("a call by %s deleted the lock that %s holds", by.label, holder.label)
 			r.violate(deleted)
 		}
 		if holder.context != nil {
 			unreported := overlap
 			unreported.promise, unreported.conflict = judge.Told, trace.LossNotReported
-			unreported.text = i18n.Sprintf("%s has acquired the lock, but the Context of %s has not ended", o.label, holder.label)
+			unreported.text = i18n.Sprintf("%s acquired the lock, but %s's Context was not cancelled", o.label, holder.label)
 			r.violate(unreported)
 		}
 		overlap.promise, overlap.conflict = judge.Exclusion, trace.Overlap
@@ -228,7 +228,7 @@ func (r *run) checkFence(o *lockObject, fence int64) {
 	if n.fencedBy != nil && n.fencedBy != o && fence <= n.fence {
 		r.violate(violation{
 			severity: unprotected, promise: judge.Fenced, conflict: trace.StaleWrite, object: o, against: n.fencedBy.entered,
-			text: i18n.Sprintf("%s has got the fencing token %d, after %s has got %d", o.label, fence, n.fencedBy.label, n.fence),
+			text: i18n.Sprintf("%s got fencing token %d after %s got %d", o.label, fence, n.fencedBy.label, n.fence),
 		})
 	}
 	n.fence, n.fencedBy = fence, o
@@ -256,7 +256,7 @@ func (r *run) checkRefusal(o *lockObject, m method, got result) result {
 	if got.returned && !got.ok && r.witnessAcquires(o.name) {
 		r.violate(violation{
 			severity: fails, promise: judge.Sound, object: o, event: refusal,
-			text: i18n.Sprintf("%s cannot acquire the lock any more, although it is free", o.label),
+			text: i18n.Sprintf("%s can no longer acquire the lock, although it is free", o.label),
 		})
 	}
 	return got
@@ -271,7 +271,7 @@ func (r *run) checkReleased(o *lockObject) {
 	if o.name.owner == o && !r.witnessAcquires(o.name) && !r.over {
 		r.violate(violation{
 			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: o, against: o.entered,
-			text: i18n.Sprintf("%s has called Unlock, but has not released its lock", o.label),
+			text: i18n.Sprintf("%s called Unlock, but its lock was not released", o.label),
 		})
 	}
 }
@@ -292,7 +292,7 @@ func (r *run) checkOrphans() {
 		if !r.witnessAcquires(n) && !r.over {
 			r.violate(violation{
 				severity: blocked, promise: judge.NoOrphan, conflict: trace.NeverExpires, object: o, against: o.entered,
-				text: i18n.Sprintf("%s still keeps the lock, several leases after its last call", o.label),
+				text: i18n.Sprintf("%s still holds the lock several leases after its last call", o.label),
 			})
 		}
 	}

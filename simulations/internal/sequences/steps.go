@@ -187,7 +187,7 @@ func (s *step) describe() string {
 	case s == errorReplies:
 		return i18n.Text("A gets error replies for more than a lease")
 	case s == lateRenewal:
-		return i18n.Text("a renewal of A is delayed")
+		return i18n.Text("one of A's renewals is delayed")
 	case s == scriptsLost:
 		return i18n.Text("Redis forgets its scripts")
 	case s == aYearPasses:
