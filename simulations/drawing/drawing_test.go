@@ -17,7 +17,7 @@ func TestSourceLines(t *testing.T) {
 		"":                                   nil,
 		"A sent SET at lock.go:1.":           {set},
 		"A sent unlock.lua at release.go:2.": {set, entered, command("A", "evalsha", "unlock.lua", "release.go:2")},
-		"A sent GET at lock.go:2, and DEL at lock.go:3.": {
+		"A sent GET at lock.go:2 and DEL at lock.go:3.": {
 			set, entered, command("A", "get", "", "lock.go:2"), command("B", "set", "", "lock.go:1"), command("A", "del", "", "lock.go:3"),
 		},
 		"A sent a script at lock.go:4.": {set, entered, command("A", "eval", "", "lock.go:4"), command("A", "evalsha", "", "lock.go:4")}, // loaded first

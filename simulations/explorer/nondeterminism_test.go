@@ -72,7 +72,7 @@ func TestExploreFindsNondeterministicViolations(t *testing.T) {
 				require.True(t, strings.HasSuffix(report.Schedule, retrySuffix), report.Schedule)
 				again := Replay(t, lock.Subject(), bounds, report.Schedule)
 				again.Require(t, verdict.Broken, judge.NoOrphan)
-				require.Contains(t, again.String(), "at attempt")
+				require.Contains(t, again.String(), "on attempt")
 			}
 		})
 	}

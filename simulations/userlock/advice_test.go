@@ -39,7 +39,7 @@ func TestHolderWhoseContextHasEndedWasTold(t *testing.T) {
 }
 
 func TestAdviceAboutTheContextOfUnlock(t *testing.T) {
-	for lock, advice := range map[string]string{"releases with the context": "WithoutCancel", "checks the context": "return early"} {
+	for lock, advice := range map[string]string{"releases with the context": "WithoutCancel", "checks the context": "instead of returning early"} {
 		s := sessionFor(t, "waits; "+lock, judge.NoOrphan)
 		s.Bounds.Actors = 1
 		require.Contains(t, s.explore(explorationOf(s.Bounds)).Remark(), advice)

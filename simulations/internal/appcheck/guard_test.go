@@ -63,7 +63,7 @@ func TestRefusals(t *testing.T) {
 		}), "cannot tell which process called it"},
 		"the client of the setup": {func(run *Run) {
 			processes(func(ctx context.Context, _ *redis.Client) { run.Redis().Incr(ctx, "n") })(run)
-		}, `run.Redis at guard_test.go:\d+`},
+		}, `run.Redis's client at guard_test.go:\d+`},
 		"one of a few delays": {processes(idle, func(ctx context.Context, _ *redis.Client) {
 			for range 10 {
 				time.Sleep(time.Duration(1+rand.N(3)) * time.Second)
@@ -72,7 +72,7 @@ func TestRefusals(t *testing.T) {
 		}), "random delays"},
 		"a copy of the client": {processes(func(ctx context.Context, client *redis.Client) {
 			client.WithTimeout(time.Second).Incr(ctx, "n")
-		}), `guard_test.go:\d+ is no step`},
+		}), `guard_test.go:\d+ does not count as a step`},
 		"an unknown command": {processes(func(ctx context.Context, client *redis.Client) { client.Wait(ctx, 1, 0) }), "does not support WAIT"},
 		"no Wait":            {func(run *Run) { run.Process(idle) }, "run.Wait once"},
 		"a second Wait":      {func(run *Run) { processes(idle)(run); run.Wait() }, "run.Wait once"},

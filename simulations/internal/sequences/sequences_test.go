@@ -172,7 +172,7 @@ func TestAViolationNamesLinesOfTheLock(t *testing.T) {
 	} {
 		found, err := sequences.Replay(t, subjectWith(traits...), upTo(4), schedule)
 		require.NoError(t, err)
-		require.Regexp(t, `A sent .* at lock_test.go:\d+, and .* at lock_test.go:\d+`, found.String())
+		require.Regexp(t, `A sent .* at lock_test.go:\d+ and .* at lock_test.go:\d+`, found.String())
 	}
 }
 
