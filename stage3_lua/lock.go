@@ -49,8 +49,7 @@ func (l *Lock) acquire(
 // returns the number of keys deleted (1 or 0).
 func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	keys := []string{key(l.name)}
-	// The script is in unlock.lua.
-	return unlockScript.Run(ctx, l.client, keys, token).Int64()
+	return unlockScript.Run(ctx, l.client, keys, token).Int64() // unlock.lua
 }
 
 // New returns an unlocked Lock for the given name. Invalid arguments are
