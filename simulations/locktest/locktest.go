@@ -28,10 +28,10 @@ import (
 //
 // TestLock runs one subtest per race and one per promise that the lock makes.
 // Each promise is checked in every interleaving of two processes with one
-// expiry and one fault, and in short sequences of calls. A lock makes
-// additional promises if it implements locks.Waiter, locks.LossNotifier or
-// locks.Fencer. The first subtest to fail has the worst violation, and it
-// prints the run and a command that repeats it.
+// expiry and one fault. A violation in a short sequence of calls also fails its
+// promise's subtest. A lock makes additional promises if it implements
+// locks.Waiter, locks.LossNotifier or locks.Fencer. The first subtest to fail
+// has the worst violation, and it prints the run and a command that repeats it.
 //
 // newLock should be a function in the lock's package, such as mylock.New.
 // TestLock then builds that package once per process, so that each has its own

@@ -23,7 +23,7 @@ type Run struct{ run *appcheck.Run }
 func (r *Run) Process(main func(ctx context.Context, client *redis.Client)) { r.run.Process(main) }
 
 // Wait runs the processes until each has returned or crashed. It must be called
-// only once. If the run fails in the meantime, Wait exits the calling
+// exactly once. If the run fails in the meantime, Wait exits the calling
 // goroutine, as FailNow does.
 func (r *Run) Wait() { r.run.Wait() }
 

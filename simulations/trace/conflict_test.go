@@ -38,5 +38,6 @@ func TestMarkKeepsItsValue(t *testing.T) {
 		require.Equal(t, mark, e.Mark)
 		require.Equal(t, 3, e.Against)
 	}
+	require.Equal(t, "forever", trace.Conflict{Kind: trace.NeverExpires}.String())
 	require.Empty(t, trace.Event{}.Conflict.String())
 }

@@ -138,10 +138,16 @@ func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock and renews it every third of ttl. It returns false if another
-// process holds it. Errors: ErrInvalid, ErrHeld, that of ctx or Redis, or ErrLost if the lease
-// has ended before it returns. After the last two the lock may be ours: TryLock again, or Unlock.
-// The second call never shortens a lease that the first one has acquired.
+// TryLock tries once to acquire the lock. If it succeeds, a watchdog renews the
+// lease every ttl/3. It returns false if another process holds the lock.
+//
+// It returns ErrInvalid if an argument is invalid, ErrHeld if this Lock already
+// holds the lock, and ErrLost if the lease expires before it can return. It
+// also fails if ctx is done or Redis returns an error.
+//
+// After ErrLost or a Redis error, the lock may be ours. Call TryLock again to
+// find out, or call Unlock. A second TryLock never shortens a lease that the
+// first one acquired.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return l.acquire(ctx, ttl, l.try)
 }
@@ -170,9 +176,11 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	return err
 }
 
-// Context is for the work under the lock. It ends with cause ErrLost before the lease can end,
-// or at the next renewal if the key was deleted, and with cause ErrNotHeld at Unlock. While the
-// lock is not held, it has ended.
+// Context returns the context in which to do the work. If the lock is lost,
+// the context is cancelled with cause ErrLost before the lease can expire,
+// or at the next renewal if the key was deleted. Unlock cancels it with
+// cause ErrNotHeld. If the lock is not held, Context returns a cancelled
+// context.
 func (l *Lock) Context() context.Context {
 	if w := l.watchdog.Load(); w != nil {
 		return w.ctx

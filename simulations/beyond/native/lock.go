@@ -65,11 +65,17 @@ func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
 
-// TryLock acquires the lock for ttl, in whole milliseconds. It returns false if another
-// process holds it. Errors: ErrInvalid, ErrHeld, or that of ctx or Redis. After an error
-// of Redis the key may exist without a holder, for one ttl. The first call on a *Lock sends
-// one more command, to find out whether the server has DELEX; if not, it returns ErrNoDelex.
-// It does not check how long the reply took: the lease may have ended when it returns true.
+// TryLock tries once to acquire the lock for ttl, rounded down to whole
+// milliseconds. It returns false if another process holds the lock. The first
+// call on a Lock sends one extra command to find out whether the server
+// supports DELEX, and returns ErrNoDelex if it does not.
+//
+// It returns ErrInvalid if an argument is invalid and ErrHeld if this Lock
+// already holds the lock. It also fails if ctx is done or Redis returns an
+// error. After a Redis error, the key may exist without a holder for one ttl.
+//
+// TryLock does not check how long the reply took, so the lease may already have
+// expired when it returns true.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy

@@ -62,13 +62,20 @@ func New(clients []redis.UniversalClient, name string) *Lock {
 	return l
 }
 
-// TryLock acquires the lock on a majority of the nodes, and renews it every third of ttl. It
-// returns as soon as a majority has granted the lock; the other nodes may do so later. Each
-// node has a tenth of ttl to reply, and a second at most. TryLock returns false if others hold
-// too many nodes, or try at the same time; try again after a random delay. Errors: ErrInvalid,
-// ErrHeld, that of ctx, those of the nodes (such as ErrNoAnswer), or ErrLost if the lease had
-// ended when the nodes had replied. If TryLock does not acquire the lock, it deletes its key on
-// every node; if such a command is lost, or overtaken on the network, the key stays for one ttl.
+// TryLock acquires the lock on a majority of the nodes and renews it every
+// third of ttl. It returns as soon as a majority has granted the lock; the
+// other nodes may do so later. Each node has a tenth of ttl to reply, but at
+// most a second. TryLock returns false if other processes hold too many nodes
+// or are trying at the same time. In that case, retry after a random delay.
+//
+// It returns ErrInvalid if an argument is invalid, ErrHeld if this Lock already
+// holds the lock, and ErrLost if the lease expired before the nodes replied. It
+// also fails if ctx is done, and it can return the nodes' errors, such as
+// ErrNoAnswer.
+//
+// If TryLock does not acquire the lock, it deletes its key on every node. If
+// one of those commands is lost or overtaken on the network, that key remains
+// for one ttl.
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if !l.busy.TryLock() {
 		return false, ErrBusy
@@ -103,9 +110,11 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return false, votes.err
 }
 
-// Context is for the work under the lock. It ends with cause ErrLost before the lease can end on
-// a majority, or at the next renewal if a majority lost the key, and with cause ErrNotHeld at
-// Unlock. While the lock is not held, it has ended.
+// Context returns the context in which to do the work. If the lock is lost, the
+// context is cancelled with cause ErrLost before the lease can expire on a
+// majority, or at the next renewal if a majority lost the key. Unlock cancels
+// it with cause ErrNotHeld. If the lock is not held, Context returns a
+// cancelled context.
 func (l *Lock) Context() context.Context {
 	if renew := l.renew.Load(); renew != nil {
 		return renew.ctx
@@ -113,14 +122,19 @@ func (l *Lock) Context() context.Context {
 	return notHeldContext
 }
 
-// Unlock stops the renewal, waits for it, and deletes the key on every node where it has our
-// token. It returns when a majority has replied; the other nodes may execute it later.
-// ErrNotHeld: a majority did not have our token. Unlock joins ErrLost if Context had ended with
-// that cause. It works even if ctx has ended; it can take two timeouts of the client, one for a
+// Unlock stops the renewal, waits for it, and deletes the key on every node
+// where it contains our token. It returns once a majority has replied; the
+// other nodes may delete the key later. It returns ErrNotHeld if a majority did
+// not have our token. If Context was already cancelled with ErrLost, the result
+// includes ErrLost.
+//
+// Unlock works even if ctx is done. It can take two client timeouts, one for a
 // renewal that hangs and one for its own commands.
-// If too many nodes do not reply, it returns their errors, and the lock still counts as held:
-// call Unlock again. ErrNotHeld can then mean that the first call deleted the keys. It can mean
-// the same if only a bare majority had the key, and the client has sent a release twice.
+//
+// If too many nodes do not reply, it returns their errors and the lock still
+// counts as held, so call Unlock again. ErrNotHeld can then mean that the first
+// call deleted the keys. It can mean the same if only a bare majority had the
+// key and the client sent a release twice.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy
