@@ -17,8 +17,8 @@ import (
 // simulations/docs/choosing-a-lock.md shows these functions for readers to copy, so they use nothing of the lab.
 // The tables of verdicts use the same options, except for clientOptions and DisableRetry, which they cannot apply.
 
-// errBusy means that the lock was held when Redis last replied during
-// the wait, and that work was not called.
+// errBusy means that we gave up waiting, and that Redis's last reply
+// said that the lock was held. work was not called.
 var errBusy = errors.New("the lock is busy")
 
 func withRedislock(ctx context.Context, client redis.Scripter, key string,
@@ -26,7 +26,7 @@ func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
 	cause := context.DeadlineExceeded
-	// The attempts get ctx, so that the timeout cannot hide their errors.
+	// Pass ctx, not waiting, so that the timeout cannot hide an error.
 	lock, err := redislock.Obtain(ctx, client, key, ttl, nil)
 	for errors.Is(err, redislock.ErrNotObtained) {
 		cause = errBusy
@@ -127,8 +127,8 @@ func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	defer stop()
 	cause := context.DeadlineExceeded
 	held, release, err := acquire(ctx, key, locker.TryWithContext)
-	// WithContext hides errors and can sleep forever after one. So it
-	// gets a second at a time, and TryWithContext reveals the cause.
+	// WithContext hides errors and can sleep forever after one. So call
+	// it for a second at a time, and use TryWithContext to get the error.
 	for err != nil {
 		cause = err
 		if errors.Is(err, rueidislock.ErrNotLocked) {
@@ -160,8 +160,8 @@ func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	return errors.Join(err) // never errBusy itself, even from a nested call
 }
 
-// acquire lets ctx cancel the call of lock, but not the lock itself,
-// which lasts only as long as the context that acquired it.
+// acquire lets ctx cancel the wait, but not a lock that is already held.
+// rueidislock ties a lock to the context that acquired it.
 func acquire(ctx context.Context, key string,
 	lock func(context.Context, string) (context.Context, context.CancelFunc, error),
 ) (context.Context, context.CancelFunc, error) {

@@ -78,8 +78,8 @@ func sell(ctx context.Context, db *sql.DB, event, buyer int64) (int, error) {
 		return 0, err
 	}
 
-	// The ticket comes first, so that its owner is never told "sold
-	// out". A second click waits here until the first one has ended.
+	// Insert the ticket first, so that a buyer who has one never sees
+	// "sold out". A second click waits here until the first finishes.
 	added, err := changed(tx.ExecContext(ctx, `
 		INSERT INTO tickets (event_id, buyer) VALUES ($1, $2)
 		ON CONFLICT (event_id, buyer) DO NOTHING`, event, buyer))
