@@ -39,7 +39,7 @@ func (l *Lock) acquire(
 	return owner == token, err // a key with our token is ours
 }
 
-// release deletes the key if it contained our token a moment ago. It
+// release reads the key and then deletes it if the value was our token. It
 // returns the number of keys deleted (1 or 0).
 func (l *Lock) release(ctx context.Context, token string) (int64, error) {
 	owner, err := l.client.Get(ctx, key(l.name)).Result()

@@ -24,8 +24,8 @@ var (
 
 // WithLock calls work while holding the lock and returns work's error. work
 // must stop when its context is cancelled. The wait argument limits how
-// long WithLock waits for the lock; 0 means a single attempt. If the lock
-// was still busy when Redis last replied, it returns ErrNotAcquired.
+// long WithLock waits for the lock; 0 means a single attempt. If it gives
+// up and Redis's last reply was "busy", WithLock returns ErrNotAcquired.
 //
 // If the lock is lost or the release fails, WithLock joins work's error
 // with ErrLost or ErrNotReleased. Neither says whether the work finished.

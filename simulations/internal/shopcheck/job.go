@@ -146,7 +146,7 @@ func (r dueReport) damage(state reportState, faults int) string {
 	faults += state.failures
 	switch {
 	case state.starts > 1 && faults == 0:
-		return i18n.Sprintf("report %s was started %d times without any fault", r.period, state.starts)
+		return i18n.Sprintf("report %s was started %d times, although nothing failed", r.period, state.starts)
 	case state.starts > 1+faults:
 		return i18n.Sprintf("report %s was started %d times, but each fault allows only one extra start", r.period, state.starts)
 	case state.firstSent.IsZero() || state.firstSent.After(r.deadline):

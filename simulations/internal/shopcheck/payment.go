@@ -144,7 +144,7 @@ func (c *customer) send(ctx context.Context, client *redis.Client, checkout Chec
 			return
 		}
 		if sent {
-			appcheck.Step(ctx, i18n.Sprintf("the client repeats order %s", r.order))
+			appcheck.Step(ctx, i18n.Sprintf("receives a retry of order %s", r.order))
 		}
 		if c.record(r, checkout(ctx, client, c.wallet, c.provider, shop.Payment{OrderID: r.order, Amount: Price})) {
 			return

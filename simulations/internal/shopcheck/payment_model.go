@@ -90,7 +90,7 @@ func (w *wallet) Transaction(ctx context.Context, work func(shop.WalletTx) error
 	tx.ended, tx.finish = context.WithCancel(context.Background())
 	rollBack := func() { // without being asked to
 		if tx.wrote && tx.ended.Err() == nil {
-			appcheck.Note(ctx, i18n.Text("the database rolls the transaction back"))
+			appcheck.Note(ctx, i18n.Text("is rolled back by the database"))
 		}
 		tx.end(false)
 	}

@@ -34,7 +34,7 @@ func TestTimelineShowsARollbackThatTheHandlerHasNotAskedFor(t *testing.T) {
 		result, err := e.Check(t, Handler{Start: func(int) any { return paysFirst }}, s, "")
 		require.NoError(t, err)
 		i := slices.IndexFunc(result.Trace, func(e trace.Event) bool { return e.Kind == cause })
-		require.Equal(t, i18n.Text("the database rolls the transaction back"), result.Trace[i+1].Call, Timeline(result))
+		require.Equal(t, i18n.Text("is rolled back by the database"), result.Trace[i+1].Call, Timeline(result))
 	}
 }
 

@@ -28,7 +28,7 @@ func (s session) StockWithVersion(ctx context.Context) (int, int64, error) {
 }
 
 func (s session) HasTicket(ctx context.Context, buyer string) (has bool, err error) {
-	_, err = s.execute(ctx, statement{description: i18n.Sprintf("does %s have a ticket?", buyer), apply: func(tx *transaction) any {
+	_, err = s.execute(ctx, statement{description: i18n.Sprintf("check if %s has a ticket", buyer), apply: func(tx *transaction) any {
 		has = s.db.hasTicket(tx, buyer)
 		return has
 	}})
@@ -79,7 +79,7 @@ func (s session) SetStock(ctx context.Context, stock int) error {
 func (s session) DecrementStock(ctx context.Context) (bool, error) {
 	s.workSlowly(ctx)
 	left := func(row stockRow) bool { return row.stock > 0 }
-	return s.update(ctx, i18n.Text("decrement the stock if > 0"), left, func(row *stockRow) any {
+	return s.update(ctx, i18n.Text("decrement stock if positive"), left, func(row *stockRow) any {
 		row.stock--
 		return row.stock
 	})

@@ -136,7 +136,7 @@ func (s *steppedTx) StockWithVersion(ctx context.Context) (stock int, version in
 }
 
 func (s *steppedTx) HasTicket(ctx context.Context, buyer string) (has bool, err error) {
-	err = s.read(ctx, "does "+buyer+" have a ticket?", func(ctx context.Context) (any, error) {
+	err = s.read(ctx, "check if "+buyer+" has a ticket", func(ctx context.Context) (any, error) {
 		has, err = s.tx.HasTicket(ctx, buyer)
 		return has, err
 	})
@@ -165,7 +165,7 @@ func (s *steppedTx) SetStock(ctx context.Context, stock int) error {
 }
 
 func (s *steppedTx) DecrementStock(ctx context.Context) (bool, error) {
-	return s.write(ctx, "decrement the stock if > 0", func(ctx context.Context) (any, bool, error) {
+	return s.write(ctx, "decrement stock if positive", func(ctx context.Context) (any, bool, error) {
 		if ok, err := s.tx.DecrementStock(ctx); !ok {
 			return "", false, err
 		}
