@@ -19,7 +19,7 @@ type setnxExpire struct{ listing }
 func (l *setnxExpire) TryLock(
 	ctx context.Context, ttl time.Duration,
 ) (bool, error) {
-	ctx = context.WithoutCancel(ctx) // the original, in Java, has no context
+	ctx = context.WithoutCancel(ctx) // the Java original can't be cancelled
 	taken, err := l.client.Do(ctx, "SETNX", l.key, rand.Text()).Bool()
 	if err != nil || !taken {
 		return false, err

@@ -10,7 +10,7 @@ import (
 // each call to Redis prolongs the wait; and the last sleep begins at the limit, with no attempt after it.
 type blockBudget struct{ try }
 
-// Lock polls until the sleeps add up to the timeout of ctx.
+// Lock polls until its total sleep time reaches ctx's timeout.
 func (l *blockBudget) Lock(ctx context.Context, ttl time.Duration) error {
 	for left := timeLimit(ctx); left >= 0; left -= pause {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {

@@ -8,7 +8,7 @@ import (
 // waking extends stage 3 with a release that wakes all waiters.
 type waking struct{ base }
 
-// Lock sleeps until a message arrives and then tries again.
+// Lock tries again whenever a message arrives or the lease expires.
 func (l waking) Lock(ctx context.Context, ttl time.Duration) error {
 	subscription := l.client.Subscribe(ctx, l.key+":free")
 	defer subscription.Close()
@@ -25,7 +25,7 @@ func (l waking) Lock(ctx context.Context, ttl time.Duration) error {
 		}
 		select {
 		case <-events:
-		case <-time.After(max(left, time.Millisecond)): // after a crash
+		case <-time.After(max(left, time.Millisecond)): // lease expired
 		case <-ctx.Done():
 			return ctx.Err()
 		}
