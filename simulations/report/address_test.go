@@ -40,7 +40,7 @@ func TestAddressesOpenWhatTheyName(t *testing.T) {
 		"lock=stage3_lua":                      "it contains neither a race nor a schedule",
 		"race=dance&lock=stage3_lua":           "this report has no race “dance”",
 		"race=handoff&lock=stage3_lua":         "handoff does not apply to stage3_lua",
-		"schedule=AB&lock=stage3_lua":          "make report STAGE=stage3_lua SCHEDULE=AB adds it",
+		"schedule=AB&lock=stage3_lua":          "to add it, run make report STAGE=stage3_lua SCHEDULE=AB",
 		"schedule=A;ls&lock=stage3_lua":        "“A;ls” is not a schedule",
 		"shop":                                 "gc-pause on stage2_owner_token: BROKEN gc-pause on stage3_lua: holds",
 		"step=1":                               "it contains neither a race nor a schedule",

@@ -18,7 +18,7 @@ function parseGame(fragment) {
   for (const [i, step] of steps.entries()) {
     const move = game.states[at].moves?.find(candidate => candidate.step === step);
     if (!move) {
-      notes.push(localize('Move %s, “%s”, is not possible in this version of the game. You see the game before that move.', i + 1, step));
+      notes.push(localize('Move %s, “%s”, is not possible in this version of the game, so the game stops just before it.', i + 1, step));
       break;
     }
     path.push(move);
@@ -71,8 +71,8 @@ function showGame(played) {
   byID('game-moves').replaceChildren(state.moves ? localize('Next step: ') : '', ...(state.moves ?? []).map(move => moveButton(move, gameFragment(game, [...path, move]))));
   const status = byID('game-status');
   status.className = state.broken ? 'BROKEN' : '';
-  status.textContent = state.broken ? localize('%s You have won with %s moves.', state.broken, path.length)
-    : state.moves ? '' : localize('Both processes have finished, and the promise is kept. Undo some moves.');
+  status.textContent = state.broken ? localize('%s You won in %s moves.', state.broken, path.length)
+    : state.moves ? '' : localize('Both processes finished without breaking the promise. Undo a few moves and try another order.');
   byID('game-undo').disabled = byID('game-restart').disabled = path.length === 0;
   byID('game-hint').disabled = byID('game-solve').disabled = Boolean(state.broken);
 }
@@ -113,8 +113,8 @@ if (games.length) {
   byID('game-restart').addEventListener('click', () => { location.hash = gameFragment(currentGame().game, []); });
   byID('game-hint').addEventListener('click', () => {
     const { game, at } = currentGame(), solution = solve(game, at);
-    byID('game-status').textContent = solution ? localize('Moves to the win: %s. The next one: %s.', solution.length, solution[0].does)
-      : localize('The promise cannot be broken from here. Undo some moves.');
+    byID('game-status').textContent = solution ? localize('Moves needed to win: %s. Try this next: %s.', solution.length, solution[0].does)
+      : localize('You can no longer break the promise from here. Undo a few moves.');
   });
   byID('game-solve').addEventListener('click', () => {
     const { game, path, at } = currentGame(), rest = solve(game, at);

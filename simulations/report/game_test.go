@@ -43,7 +43,7 @@ func TestGameIsWonOnEveryLock(t *testing.T) {
 		before := run[game](c, readGame)
 		require.Len(t, before.Moves, 2, "A and B can begin")
 		solved := run[game](c, clickAndRead, readGame, `document.getElementById('game-solve')`)
-		require.Contains(t, solved.Status, "You have won")
+		require.Contains(t, solved.Status, "You won")
 		require.Empty(t, solved.Moves)
 		_, schedule, _ := strings.Cut(solved.Command, "SCHEDULE=")
 		schedule, arguments, _ := strings.Cut(schedule, " ")

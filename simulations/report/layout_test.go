@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/report"
 )
 
 // A number would look like a stage.
@@ -94,10 +93,8 @@ const readOutOfSight = `(() => {
 func TestFirstScreenOnALaptop(t *testing.T) {
 	c := startChromium(t)
 	c.call("Emulation.setDeviceMetricsOverride", object{"width": 1280, "height": 800, "deviceScaleFactor": 1, "mobile": false}, nil)
-	pages := map[string]report.Page{"en": completePage(t)}
+	pages := pagesByLanguage(t)
 	defer i18n.Use("")
-	i18n.Use("zh")
-	pages["zh"] = report.Lab(t)
 	for language, readme := range map[string]string{"en": "README.md", "zh": "README.zh-CN.md"} {
 		i18n.Use(language)
 		page := pages[language]

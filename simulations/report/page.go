@@ -1,8 +1,8 @@
 // Package report writes everything that the lab can show into one HTML page. The page needs no network.
 // Without JavaScript it shows all runs, one below the other. Start with run.go, which runs the races; source.go
 // finds the source code of their commands. This file has the races that the page shows first, and writes the page:
-// page.html.tmpl has its structure, state.js finds the run that the URL names, and page.js shows it. The files whose
-// names begin with "shop" add the runs of the ticket shop.
+// page.html.tmpl has its structure, state.js finds the run that the URL names, and page.js shows it. narrate.go
+// writes the status line's sentences. The files whose names begin with "shop" add the runs of the ticket shop.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 //
@@ -31,14 +31,15 @@ type Page struct {
 	Title      string      // "": it is about the locks of the lab
 	Summary    []string    // paragraphs at the top: what a verdict means
 	Notes      []string    // texts at the top, such as a message of the Go runtime
-	Highlights []Highlight // the page opens with the first one
+	Highlights []Highlight // the page opens with the first one, unless Lab chose another
 	Tables     []Table
 	Orders     []Run  // the result of the explorer, for each lock
 	Bounds     string // of these explorations; "": the defaults of the explorer
 	Asked      []Run  // additional schedules, which the start page does not list
 	Games      []Game
 
-	shop [][]shopRun // a row for each handler, and a column for each situation
+	shop    [][]shopRun // a row for each handler, and a column for each situation
+	opening int         // the index of the highlight that the page opens with
 }
 
 // Table has the results of several races: a row for each race, and a column for each lock.
@@ -46,6 +47,8 @@ type Table struct {
 	Title string
 	Locks []string
 	Rows  [][]Run
+
+	note string // a paragraph below the title
 }
 
 var (
@@ -68,9 +71,15 @@ var (
 )
 
 func pageTemplates() *template.Template {
+	var said narration
 	functions := template.FuncMap{
 		"inc":   func(i int) int { return i + 1 },
 		"parts": func(name string) []string { return strings.SplitAfter(name, "_") }, // where a heading may break
+		"note":  func(t Table) string { return t.note },
+
+		"narrate":          said.add,
+		"sentences":        func() []string { return said.sentences }, // call it after the last run
+		"narrateViolation": narrateViolation,
 
 		// The templates of picture also have "text", which is i18n.Sprintf. "markup" is for a message with tags.
 		"markup": func(message string) template.HTML { return template.HTML(i18n.Lookup(message)) },
@@ -101,12 +110,13 @@ func (p Page) Write(out io.Writer) error {
 	return pageTemplates().ExecuteTemplate(out, "page", struct {
 		Page
 		Shop       [][]shopRun
+		Opening    int
 		Hatches    []picture.Hatch
 		Style      template.CSS
 		Script     template.JS
 		ScriptHash string // the browser runs no other script
 	}{
-		p, p.shop, picture.Hatches(), template.CSS(colours + picture.Style + pageStyle), template.JS(script),
+		p, p.shop, p.opening, picture.Hatches(), template.CSS(colours + picture.Style + pageStyle), template.JS(script),
 		"sha256-" + base64.StdEncoding.EncodeToString(hash[:]),
 	})
 }
@@ -162,38 +172,40 @@ func (h Highlight) Address() string {
 // Link returns the relative URL of the highlight.
 func (h Highlight) Link() template.URL { return template.URL("#" + h.Address()) }
 
-// lessons has a race for each lesson: the lock before the lesson breaks, and that of the lesson holds. The page opens
-// with the first one.
+// openingRace is what a URL without a fragment shows. Changing it would change what saved URLs show.
+const openingRace = "gc-pause"
+
+// lessons has one race per lesson, in the order of the course. The earlier lock fails it, and the lesson's lock passes.
 var lessons = []struct {
 	race, title    string
 	broken, holds  string // locks
 	problem, reply string // what happens in their runs
 }{
 	{
-		"gc-pause", i18n.Mark("Process A deletes the lock of process B, because its check and its DEL are two commands."),
-		"stage2_owner_token", "stage3_lua",
-		i18n.Mark("A is paused between GET and DEL. Its lease ends, and B acquires the lock. Then A deletes it."),
-		i18n.Mark("One script compares and deletes, so nothing can happen in between. B keeps its lock."),
-	}, {
-		"crash-before-expire", i18n.Mark("A lock stays forever, because its holder crashes before it sets the lease."),
+		"crash-before-expire", i18n.Mark("The lock never expires because its holder crashes before setting a TTL."),
 		"article2/setnx-expire", "stage1_setnx",
-		i18n.Mark("A crashes between SETNX and EXPIRE. No process can acquire it again."),
-		i18n.Mark("One command acquires the lock and sets its lease. After the crash, the lock ends by itself."),
+		i18n.Mark("A crashes between SETNX and EXPIRE, so no process can get the lock again."),
+		i18n.Mark("One command sets the key and its TTL, so the lock expires after the crash."),
 	}, {
-		"misdelete", i18n.Mark("A deletes the lock of B, because it does not check who owns the key."),
+		"misdelete", i18n.Mark("A deletes B's lock because it doesn't check who owns the key."),
 		"stage1_setnx", "stage2_owner_token",
-		i18n.Mark("A works longer than its lease, and B acquires the lock. Then A deletes the key, which is B's."),
-		i18n.Mark("The key contains the token of its owner. A finds the token of B, and deletes nothing."),
+		i18n.Mark("A's lease expires and B acquires the lock. A then deletes B's key."),
+		i18n.Mark("The key stores its owner's token. A finds B's token and leaves the key alone."),
 	}, {
-		"wait-budget", i18n.Mark("B waits too long, because its lock counts only the pauses between its attempts."),
+		"gc-pause", i18n.Mark("Process A deletes process B's lock because its check and its DEL are separate commands."),
+		"stage2_owner_token", "stage3_lua",
+		i18n.Mark("While A is paused between GET and DEL, its lease expires and B gets the lock."),
+		i18n.Mark("One script checks and deletes atomically, so B keeps its lock."),
+	}, {
+		"wait-budget", i18n.Mark("B misses its timeout because its lock only counts the sleeps between attempts."),
 		"article3/block-budget", "stage4_blocking",
-		i18n.Mark("B may wait for one second. The time of its commands does not count, so it waits for longer."),
-		i18n.Mark("The context limits the whole wait. B gives up after one second."),
+		i18n.Mark("B's timeout is one second, but the time spent on commands isn't counted."),
+		i18n.Mark("The context's deadline covers the whole wait, so B gives up after one second."),
 	}, {
-		"overrun", i18n.Mark("A and B work at the same time, because the work of A takes longer than its lease."),
+		"overrun", i18n.Mark("A and B work at the same time because A's work outlasts its lease."),
 		"stage4_blocking", "stage5_renewal",
-		i18n.Mark("The lease of A ends while A is working, so B can acquire the lock."),
-		i18n.Mark("A watchdog renews the lease while A is working, so B cannot acquire the lock."),
+		i18n.Mark("A's lease expires while A is still working, so B can acquire the lock."),
+		i18n.Mark("A watchdog keeps renewing the lease while A works, so B stays out."),
 	},
 }
 

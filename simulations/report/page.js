@@ -10,7 +10,7 @@ function render() {
   showGame(game);
   const { shown = [] } = view, { notes = [] } = game ?? view;
   byID('error').hidden = error === '';
-  byID('error').textContent = error && localize('This address is not valid: %s.', error);
+  byID('error').textContent = error && localize('This URL is not valid: %s.', error);
   byID('note').textContent = notes.join(' ');
   byID('note').hidden = notes.length === 0;
   byID('legend').hidden = shown.length === 0;
@@ -27,40 +27,36 @@ function render() {
   shown[0].svg.parentElement.append(byID('legend'));
   const divergence = findDivergence(view), positions = rowPositions(view, divergence);
   shown.forEach((run, side) => layOut(run, side, view, positions, divergence));
-  byID('status').textContent = describe(view, divergence);
+  showStatus(view, divergence);
   for (const button of document.querySelectorAll('#controls button')) { // a button with "disabled" would lose the focus
     button.setAttribute('aria-disabled', !leadsSomewhere(view, button.dataset.target));
   }
   listComparisons(view);
 }
 
-// layOut moves the steps of a run to the positions of their rows, and hides those after the current row.
+// layOut moves the steps of a run to the positions of their rows, fades those after the current row, and hides those
+// that are not drawn yet.
 function layOut(run, side, view, positions, divergence) {
-  const { rows, current } = view, marked = markedRow(view);
+  const { rows, current, drawn } = view;
   const rowOf = run.steps.map((_, i) => rows.findIndex(row => row[side] === i));
   const end = positions[rowOf.at(-1)] + run.height - run.steps.at(-1).y;
   run.steps.forEach(({ group, row, y }, i) => {
-    const isCurrent = rowOf[i] === marked - 1;
+    const isCurrent = rowOf[i] === current - 1;
     const originalHeight = (run.steps[i + 1]?.y ?? run.height) - y, height = (positions[rowOf[i + 1]] ?? end) - positions[rowOf[i]];
     group.setAttribute('transform', `translate(0 ${positions[rowOf[i]]})`);
     group.querySelector('g').setAttribute('transform', `scale(1 ${height / originalHeight})`);
-    group.style.display = rowOf[i] < current ? '' : 'none';
+    group.style.display = rowOf[i] < drawn ? '' : 'none';
+    group.classList.toggle('later', rowOf[i] >= current);
     group.classList.toggle('current', isCurrent);
     row.classList.toggle('divergence', rowOf[i] === divergence);
     if (isCurrent) row.setAttribute('aria-current', 'step'); else row.removeAttribute('aria-current');
   });
   const show = run.handler ? showHandler : showSource;
-  show(run, step => rowOf[step] < current, step => rowOf[step] < marked);
+  show(run, step => rowOf[step] < drawn, step => rowOf[step] < current);
   const label = run.svg.querySelector('.part');
-  label.style.display = divergence >= 0 && divergence < current ? '' : 'none';
+  label.style.display = divergence >= 0 && divergence < drawn ? '' : 'none';
   label.setAttribute('transform', `translate(0 ${(positions[divergence] ?? 0) - 17})`);
   run.svg.setAttribute('viewBox', `0 0 ${run.svg.viewBox.baseVal.width} ${end}`);
-}
-
-// markedRow returns the number of the row that is marked: the current one. At the end, it is the row that breaks a
-// promise, because a run that keeps it may continue after that.
-function markedRow({ shown, rows, current }) {
-  return current < rows.length ? current : Math.min(current, ...breakingRows(shown, rows));
 }
 
 // showSource shows the commands so far beside their lines, and marks the line that has sent the latest one. The function
@@ -91,24 +87,28 @@ function showHighlight({ shown = [] }) {
   byID('next').hash = highlights[(current + 1) % highlights.length].id;
 }
 
-// describe returns the text of the current row: the latest step of each run, up to the marked row.
-function describe(view, divergence) {
-  const { shown, rows, current } = view, marked = markedRow(view);
-  const texts = shown.map((run, side) => {
-    const latest = run.steps[rows.slice(0, marked).findLast(row => row[side] !== undefined)?.[side]];
-    if (!latest) return localize('%s: nothing yet', run.name);
-    const owner = latest.owner === '–' ? localize('The lock is free.') : localize('%s holds the lock.', latest.owner);
-    const state = run.handler ? outcomeAfter(run, latest) : owner;
-    const ended = latest === run.steps.at(-1) && rows[marked - 1][side] === undefined ? ' ' + localize('This run has ended.') : '';
-    return `${shown.length > 1 ? `${run.name}, ` : ''}${latest.clock}: ${latest.actor} ${latest.action}. ${state}${ended}`;
-  });
-  if (divergence >= 0 && divergence < current) texts.push(localize('The runs differ from step %s.', divergence + 1));
-  return [localize('Step %s of %s.', current, rows.length), ...texts].join(' ');
+// showStatus writes the status line: the number of the current row, and then what happens in each run.
+function showStatus(view, divergence) {
+  const { shown, rows, current } = view;
+  const position = [localize('Step %s of %s.', current, rows.length)];
+  if (divergence >= 0 && divergence < current) position.push(localize('The runs first differ at step %s.', divergence + 1));
+  const texts = shown.map((run, side) => shown.length > 1 ? localize('%s: %s', run.name, describe(view, side)) : describe(view, side));
+  const parts = [position.join(' '), ...texts].map(textContent => Object.assign(document.createElement('span'), { textContent }));
+  byID('status').replaceChildren(...parts.flatMap(part => [' ', part]).slice(1));
 }
 
-// breakingRows returns the numbers of the rows in which a run breaks its promise.
-function breakingRows(shown, rows) {
-  return shown.flatMap((run, side) => run.broken ? [rows.findIndex(row => row[side] === run.steps.length - 1) + 1] : []);
+// describe says what happened in a run's latest step, up to the current row, and what state that leaves.
+function describe({ shown, rows, current }, side) {
+  const run = shown[side], latest = run.steps[rows.slice(0, current).findLast(row => row[side] !== undefined)?.[side]];
+  if (!latest) return localize('Nothing has happened yet.');
+  const isLast = latest === run.steps.at(-1);
+  const owner = latest.owner === '–' ? localize('The lock is free.') : localize('%s holds the lock.', latest.owner);
+  return [
+    latest.says,
+    isLast && run.element.dataset.violation,
+    run.handler ? isLast && outcomeOf(run) : owner,
+    isLast && rows[current - 1][side] === undefined && localize('This run is over.'),
+  ].filter(Boolean).join(' ');
 }
 
 // targetRow returns the number of the row that a button or a key leads to, or undefined if it leads nowhere.
@@ -136,15 +136,33 @@ function navigate({ shown, current }) {
 function moveTo(target) {
   const view = currentView(), current = view.shown && targetRow(view, target);
   if (current) navigate({ ...view, current });
-  if (isNarrow() && view.shown && leadsSomewhere(view, target)) {
-    const candidates = view.shown.filter(run => run.broken || target !== 'break');
-    const marks = candidates.map(({ element }) => (target === 'break' && element.querySelector('.outcome')) || element.querySelector('.current .r'));
-    marks.find(Boolean)?.scrollIntoView({ block: 'nearest' });
-  }
+  if (view.shown && leadsSomewhere(view, target)) reveal(view.shown.filter(run => run.broken || target !== 'break'));
   return Boolean(current);
 }
 
-// isNarrow reports whether a run takes several screens, so that the buttons also have to scroll to their step.
+// reveal scrolls just far enough to bring the runs' current step onto the screen, above the controls. If the runs are
+// below each other, it reveals only the first one that has a step in the current row.
+function reveal(shown) {
+  const marks = shown.map(({ element, steps }) => {
+    const atEnd = steps.at(-1).group.matches('.current');
+    return [element.querySelector('.current .r'), atEnd && element.querySelector('.outcome')].filter(Boolean);
+  }).filter(parts => parts.length > 0);
+  const boxes = (matchMedia('(min-width: 48rem)').matches ? marks.flat() : marks[0] ?? []).map(mark => mark.getBoundingClientRect());
+  const bar = isNarrow() ? byID('controls').lastElementChild : byID('controls'), margin = 8;
+  const covered = Math.max(...boxes.map(box => box.bottom)) + margin - (innerHeight - bar.offsetHeight);
+  const roomAbove = Math.min(...boxes.map(box => box.top)) - margin;
+  scrollBy(0, Math.min(Math.max(covered, 0), roomAbove));
+}
+
+// revealOpened reveals the step that a URL opens at. It leaves the page alone if the reader needs something else first:
+// a section, a note, the summary of their own lock, or on a phone the run's heading.
+function revealOpened() {
+  const fragment = location.hash.slice(1), startsWithSummary = fragment === '' && !byID('about');
+  if (sections.includes(fragment) || !byID('note').hidden || startsWithSummary || isNarrow()) return;
+  reveal(currentView().shown ?? []);
+}
+
+// isNarrow reports whether the screen is a phone's, on which a run takes several screens.
 const isNarrow = () => matchMedia('(max-width: 40rem)').matches;
 
 // leadsSomewhere reports whether a button has an effect. On a narrow screen, the violation may be out of sight even if it
@@ -167,6 +185,7 @@ byID('controls').addEventListener('click', event => moveTo(event.target.dataset.
 byID('compare').addEventListener('change', event => {
   const { shown: [run] } = currentView(), other = runs.find(candidate => candidate.element.id === event.target.value);
   navigate({ shown: other ? [run, other] : [run] });
+  revealOpened();
 });
 addEventListener('hashchange', () => { // after a click on a link
   render();
@@ -177,8 +196,10 @@ addEventListener('hashchange', () => { // after a click on a link
   } else {
     document.querySelector('.highlight:not([hidden]), .run:not([hidden]) h2')?.focus();
     if (!byID('note').hidden) byID('note').scrollIntoView({ block: 'nearest' });
+    revealOpened();
   }
 });
+addEventListener('load', () => requestAnimationFrame(revealOpened)); // after the browser has scrolled to the fragment
 byID('runs').append(...document.querySelectorAll('#others .run'));
 for (const list of document.querySelectorAll('.run details')) list.open = false; // it shows how the run ends
 render();

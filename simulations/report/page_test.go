@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/report"
 	"redislocklab/simulations/trace"
@@ -28,6 +29,20 @@ func completePage(t *testing.T) report.Page {
 		cachedPage = report.Lab(t)
 	}
 	return cachedPage
+}
+
+// cachedChinesePage is the same page in Chinese.
+var cachedChinesePage report.Page
+
+// pagesByLanguage returns the complete page in "en" and "zh". Select a page's language before you write it.
+func pagesByLanguage(t *testing.T) map[string]report.Page {
+	english := completePage(t)
+	if cachedChinesePage.Tables == nil {
+		defer i18n.Use("")
+		i18n.Use("zh")
+		cachedChinesePage = report.Lab(t)
+	}
+	return map[string]report.Page{"en": english, "zh": cachedChinesePage}
 }
 
 // startLab starts a browser, and writes the page of the complete lab to a file.
@@ -161,7 +176,7 @@ func TestDivergenceIsMarked(t *testing.T) {
 		c.open(file, fmt.Sprintf("race=gc-pause&lock=stage2_owner_token&beside=stage3_lua&step=%d", step))
 		labels := run[int](c, `[...document.querySelectorAll('.part')].filter(label => label.getClientRects().length > 0).length`)
 		require.Equal(t, map[int]int{8: 0, 9: 2}[step], labels)
-		require.Equal(t, step == 9, strings.Contains(run[view](c, readView).Status, "The runs differ from step 9."))
+		require.Equal(t, step == 9, strings.Contains(run[view](c, readView).Status, "The runs first differ at step 9."))
 	}
 }
 
@@ -190,12 +205,13 @@ func TestTextsInPicturesAreReadable(t *testing.T) {
 	require.Empty(t, strings.Join(unreadable, "\n"))
 }
 
-// "Next race" leads through all highlights, and back to the first one. Each is shown to its end.
+// "Next race" leads through all highlights, and back to the opening one. Each is shown to its end.
 func TestNextRaceLeadsThroughAllHighlights(t *testing.T) {
 	c, file, page := startLab(t)
 	c.open(file, "")
+	const opening = 2 // gc-pause
 	for i := range len(page.Highlights) + 1 {
-		h := page.Highlights[i%len(page.Highlights)]
+		h := page.Highlights[(opening+i)%len(page.Highlights)]
 		headings := run[[]string](c, `[...document.querySelectorAll('.highlight, .run h2')].filter(head => head.checkVisibility()).map(head => head.textContent)`)
 		require.Equal(t, []string{h.Title, h.Runs[0].Name() + ": BROKEN", h.Runs[1].Name() + ": holds"}, headings)
 		require.Equal(t, len(drawing.Steps(h.Runs[0].Trace)), run[view](c, readView).VisibleSteps)

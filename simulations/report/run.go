@@ -73,16 +73,16 @@ func (s Run) Sentence() string {
 	switch {
 	case s.Verdict == verdict.Broken:
 	case s.About == "":
-		return i18n.Sprintf("%s. It breaks no promise of this lock.", what)
+		return i18n.Sprintf("%s. This run breaks none of the lock's promises.", what)
 	default:
-		return i18n.Sprintf("%s. The promise %s is kept: %s", what, s.About, s.About.MeaningIn(s.Trace))
+		return i18n.Sprintf("%s. The lock keeps its %s promise: %s", what, s.About, s.About.MeaningIn(s.Trace))
 	}
 	promise, steps := s.Violation.Invariant, drawing.Steps(s.Trace)
 	if against := steps[len(steps)-1].Against; against > 0 {
-		return i18n.Sprintf("%s. The promise %s: %s This run breaks it in steps %d and %d: %s.",
+		return i18n.Sprintf("%s. The %s promise says that %s This run breaks it in steps %d and %d: %s.",
 			what, promise, promise.MeaningIn(s.Trace), against, len(steps), s.Violation.Text)
 	}
-	return i18n.Sprintf("%s. The promise %s: %s This run breaks it: %s.", what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
+	return i18n.Sprintf("%s. The %s promise says that %s This run breaks it: %s.", what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
 }
 
 // Promise says briefly how a promise was broken, or which promise was kept.
@@ -101,12 +101,15 @@ func Lab(t *testing.T) Page {
 		title string
 		races []world.Scenario
 		locks []locks.Subject
+		note  string
 	}{
-		{i18n.Mark("The five stages, and the locks beyond them"), simulations.Scenarios(), beyond.Columns()},
-		{i18n.Mark("More races, for the locks beyond the stages"), beyond.Scenarios(), beyond.Subjects()},
-		{i18n.Mark("The locks of three articles, as they were printed"), simulations.Scenarios(), articles.Subjects()},
+		{i18n.Mark("The five stages and the locks that go beyond them"), simulations.Scenarios(), beyond.Columns(), ""},
+		{i18n.Mark("Extra races for the locks that go beyond the stages"), beyond.Scenarios(), beyond.Subjects(), ""},
+		{i18n.Mark("The three articles' locks, ported to Go"), simulations.Scenarios(), articles.Subjects(), aboutPorts()},
 	} {
-		p.Tables = append(p.Tables, Races(t, table.title, table.races, table.locks))
+		results := Races(t, table.title, table.races, table.locks)
+		results.note = table.note
+		p.Tables = append(p.Tables, results)
 	}
 	for _, lock := range slices.Concat(beyond.Columns(), articles.Subjects()) {
 		if lock.Nodes < 2 { // the exploration of a quorum takes a minute
@@ -114,9 +117,15 @@ func Lab(t *testing.T) Page {
 		}
 	}
 	p.Highlights = p.lessonHighlights()
+	p.opening = slices.IndexFunc(p.Highlights, func(h Highlight) bool { return h.Runs[0].Race == openingRace })
 	p.Games = Games(t)
 	p.shop = exploreShop(t, shopcheck.Handlers(), shopcheck.Situations())
 	return p
+}
+
+// aboutPorts names the one race in which the Go ports differ from the originals. articles/java_test.go checks this.
+func aboutPorts() string {
+	return i18n.Text("All eight Go ports fail the race “resent” because go-redis sends a command again when its reply is lost. Jedis does not, so the five Java originals from articles 2 and 3 pass that race. Article 1's three originals use Lettuce, which also resends, so they fail it too.")
 }
 
 // Races runs every race on every lock.
@@ -142,7 +151,7 @@ func OfRace(race world.Scenario, lock locks.Subject, r verdict.Report) Run {
 }
 
 // OneInterleaving is the What of a run that the explorer has found.
-const OneInterleaving = "one interleaving of the steps of the processes"
+const OneInterleaving = "one way in which the processes' steps can interleave"
 
 // OfExploration returns the run that an exploration of a lock has found.
 func OfExploration(lock locks.Subject, r verdict.Report) Run {

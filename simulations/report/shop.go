@@ -84,9 +84,9 @@ func (r shopRun) Again() string { return commands.Make("shop", r.Handler.Name, r
 // Sentence says why the page shows this run of the cell.
 func (r shopRun) Sentence() string {
 	if r.Failure != "" {
-		return i18n.Text("This is the simplest run that damages the data.")
+		return i18n.Text("This is the simplest run that corrupts the data.")
 	}
-	return i18n.Sprintf("The data is right in all %s runs. This is one of them.", drawing.Thousands(r.Runs))
+	return i18n.Sprintf("The data stayed correct in all %s runs, and this is one of them.", drawing.Thousands(r.Runs))
 }
 
 // Outcome describes the data at the end of the run.
@@ -94,7 +94,7 @@ func (r shopRun) Outcome() string {
 	if r.Failure != "" {
 		return "× " + strings.TrimSpace(r.Failure)
 	}
-	return "✓ " + i18n.Text("The data is right")
+	return "✓ " + i18n.Text("The data is correct")
 }
 
 // shopFunction is a handler, or a function or script of the shop that it calls.

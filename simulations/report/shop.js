@@ -40,7 +40,7 @@ function showHandler({ element, notes, steps }, isPast, canBeMarked) {
   }
 }
 
-// outcomeAfter describes the data if a step is the last one of its run.
-function outcomeAfter({ element, steps }, step) {
-  return step === steps.at(-1) ? localize('%s.', element.querySelector('.outcome').textContent) : '';
+// outcomeOf describes the data at the end of a run, without the symbol that the picture puts before it.
+function outcomeOf({ element }) {
+  return localize('%s.', element.querySelector('.outcome').textContent.replace(/^[×✓] /, ''));
 }

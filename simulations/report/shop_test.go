@@ -44,7 +44,7 @@ func TestShopCell(t *testing.T) {
 		{"en", "script", "failover", []string{"DECR", "Redis loses its last write"}},
 		{"en", "script", "pause", []string{`handler=script">unsold`, "up to 1 fault"}},
 		{"en", "update", "failover", []string{`handler=update">–`}},
-		{"en", "update", "pause", []string{">holds</a>", "right in all 6 runs", "up to 1 expiry, no fault, up to 2 preemptions"}},
+		{"en", "update", "pause", []string{">holds</a>", "correct in all 6 runs", "up to 1 expiry, no fault, up to 2 preemptions"}},
 		{"zh", "update", "pause", []string{"长时间暂停（条件更新）", "全部 6 次运行", "最多 2 次抢占", "数据库"}},
 		{"zh", "script", "failover", []string{"Redis 丢失最后一次写入", "× 超卖"}},
 	} {
@@ -135,9 +135,9 @@ func TestEveryCellOfTheShopStepsToItsOutcome(t *testing.T) {
 			}
 		}
 		end := views[len(views)-1]
-		require.Contains(t, end.Status, end.Outcome, address)
+		require.Contains(t, end.Status, strings.TrimLeft(end.Outcome, "×✓ "), address)
 		if result != shopcheck.NotApplicable.String() {
-			require.Equal(t, result == "holds", end.Outcome == "✓ The data is right", address)
+			require.Equal(t, result == "holds", end.Outcome == "✓ The data is correct", address)
 		}
 		require.False(t, c.scrollsSideways(), address)
 	}
@@ -161,7 +161,7 @@ func TestTheShopWorksWithTheKeyboard(t *testing.T) {
 		c.press("Enter")
 		return run[string](c, `followed.then(() => document.activeElement.textContent)`)
 	}
-	require.Equal(t, "What keeps the data right?", follow("shop"))
+	require.Equal(t, "How do you avoid overselling?", follow("shop"))
 	require.Contains(t, follow(shopPause), "(a long pause): BROKEN")
 	c.press("Home")
 	require.Contains(t, run[shopView](c, readShopView).InHandler, "lock.TryLock(")
@@ -184,7 +184,7 @@ func TestHandlersCanBeCompared(t *testing.T) {
 	c.compareWith(5)
 	require.Equal(t, "#"+shopPause+"&beside=token", run[string](c, `location.hash`))
 	outcomes := run[[]string](c, `[...document.querySelectorAll('.run:not([hidden]) .outcome')].map(outcome => outcome.innerText)`)
-	require.Equal(t, []string{"× 2 tickets sold, but there was only 1", "✓ The data is right"}, outcomes)
+	require.Equal(t, []string{"× 2 tickets sold, but there was only 1", "✓ The data is correct"}, outcomes)
 	require.NotContains(t, run[shopView](c, readShopView).Status, "differ")
 	require.Empty(t, c.console)
 }

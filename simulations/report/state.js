@@ -15,8 +15,10 @@ const enumerate = names => new Intl.ListFormat(document.documentElement.lang, { 
 // The fragment of the URL ("#race=…&lock=…") is the only state of the page. This file finds out what it
 // names, and page.js shows that.
 
+const sentences = [...byID('sentences').content.children].map(sentence => sentence.textContent);
 const runs = [...document.querySelectorAll('.run')].map(readRun);
 const highlights = [...document.querySelectorAll('.highlight')];
+const opening = document.querySelector('.highlight.opening');
 const parameterNames = ['race', 'schedule', 'lock', 'case', 'handler', 'beside', 'step'];
 const sections = ['races', 'shop'].filter(byID); // of the start page
 
@@ -27,9 +29,9 @@ function readRun(element) {
   const groups = [...svg.querySelectorAll('.step')];
   const positions = groups.map(group => group.transform.baseVal[0].matrix.f);
   const steps = [...element.querySelectorAll('tbody tr')].map((row, i) => {
-    const [, clock, actor, action, state] = [...row.cells].map(cell => cell.textContent.trim());
+    const [, clock, actor, , state] = [...row.cells].map(cell => cell.textContent.trim());
     const owner = parameters.handler ? undefined : state; // the shop has no such column
-    return { row, group: groups[i], y: positions[i], seconds: parseFloat(clock), clock, actor, action, owner };
+    return { row, group: groups[i], y: positions[i], seconds: parseFloat(clock), actor, owner, says: sentences[row.dataset.says] };
   });
   const broken = element.querySelector('h2 .BROKEN') !== null;
   const notes = [...element.querySelectorAll('.source [data-step]')].map(note => ({ note, step: note.dataset.step - 1 }));
@@ -44,12 +46,12 @@ function parseParameters(fragment) {
 }
 
 // parseView returns what a fragment names: one or two runs, the rows of their common timeline, and the
-// number of the current row, from 1; without a step, that is the last one. The start page shows the first
+// numbers of the current row and of the last row that is drawn, from 1. The start page shows the opening
 // highlight, if there is one; otherwise the result is empty. An invalid fragment throws an error that says
 // what is wrong. An address may be older than the page, whose runs have changed since: then the result is the nearest
 // view, and its notes say how that differs.
 function parseView(fragment) {
-  if (fragment === '' || sections.includes(fragment)) fragment = highlights[0]?.id ?? '';
+  if (fragment === '' || sections.includes(fragment)) fragment = opening?.id ?? '';
   if (fragment === '') return {};
   let parameters;
   try { parameters = parseParameters(fragment); } catch { throw Error(localize('it cannot be decoded: %s', fragment)); }
@@ -59,11 +61,11 @@ function parseView(fragment) {
   const { race, schedule, lock, handler, beside, step } = parameters;
   if (race !== undefined && schedule !== undefined) throw Error(localize('it contains both a race and a schedule'));
   const inShop = 'case' in parameters || 'handler' in parameters;
-  if (inShop && (race ?? schedule ?? lock) !== undefined) throw Error(localize('a run of the shop has no race, schedule or lock'));
+  if (inShop && (race ?? schedule ?? lock) !== undefined) throw Error(localize('a shop run takes no race, schedule or lock'));
   const find = name => inShop ? findShopRun(parameters.case, name) : findRun(race, schedule, name);
   const notes = [], substitute = findSubstitute(schedule, lock);
   if (substitute) {
-    notes.push(localize('This report has the schedule %[1]s instead of %[2]s. To add that one: make report STAGE=%[3]s SCHEDULE=%[2]s', substitute.schedule, schedule, lock));
+    notes.push(localize('This report does not include the schedule %[2]s, so it shows %[1]s instead. To add yours, run: make report STAGE=%[3]s SCHEDULE=%[2]s', substitute.schedule, schedule, lock));
     return viewAt([substitute], undefined, notes);
   }
   const shown = [find(lock ?? handler)];
@@ -72,12 +74,20 @@ function parseView(fragment) {
   return viewAt(shown, step, notes);
 }
 
-// viewAt returns the view of runs at a step. For a step after their end, and without a step, that is the last one.
+// viewAt returns the view of runs at a step, or at their last step if they are shorter. Without a step, the runs are
+// drawn in full, and the current row is the first violation, or the last row if there is none.
 function viewAt(shown, step, notes) {
-  const rows = mergeSteps(shown), wanted = step === undefined ? rows.length : Number(step);
+  const rows = mergeSteps(shown), wanted = Number(step);
+  if (step === undefined) return { shown, rows, current: Math.min(rows.length, ...breakingRows(shown, rows)), drawn: rows.length, notes };
   if (!(Number.isInteger(wanted) && wanted >= 1)) throw Error(localize('there is no step “%s”; the steps are 1 to %s', step, rows.length));
-  if (wanted > rows.length) notes.push(localize('There is no step %s in this version of the run. You see the last one, step %s.', wanted, rows.length));
-  return { shown, rows, current: Math.min(wanted, rows.length), notes };
+  if (wanted > rows.length) notes.push(localize('This version of the run has no step %s, so the page shows its last step, %s.', wanted, rows.length));
+  const current = Math.min(wanted, rows.length);
+  return { shown, rows, current, drawn: current, notes };
+}
+
+// breakingRows returns the numbers of the rows in which a run breaks its promise.
+function breakingRows(shown, rows) {
+  return shown.flatMap((run, side) => run.broken ? [rows.findIndex(row => row[side] === run.steps.length - 1) + 1] : []);
 }
 
 // isSchedule reports whether a text has only the characters of a schedule. No other text may become part of a command.
@@ -100,7 +110,7 @@ function findRun(race, schedule, lock) {
   if (!runs.some(run => run.lock === lock)) throw Error(localize('this report has no lock “%s”', lock));
   if (race !== undefined) throw Error(candidates.length ? localize('%s does not apply to %s', race, lock) : localize('this report has no race “%s”', race));
   if (!isSchedule(schedule)) throw Error(localize('“%s” is not a schedule', schedule));
-  throw Error(localize('“%[1]s” on %[2]s is not in this report; make report STAGE=%[2]s SCHEDULE=%[1]s adds it', schedule, lock));
+  throw Error(localize('“%[1]s” on %[2]s is not in this report; to add it, run make report STAGE=%[2]s SCHEDULE=%[1]s', schedule, lock));
 }
 
 // mergeSteps merges the steps of one or two runs into one timeline. Each row has one element per run: the
