@@ -49,7 +49,7 @@ func TestAddressesOpenWhatTheyName(t *testing.T) {
 		"case=rain&handler=token":              "this report has no case “rain”",
 		shopPause + "&beside=stage3_lua":       "this report has no handler “stage3_lua”",
 		shopPause + "&beside=stage3":           "stage3 cannot be compared with itself",
-		shopPause + "&lock=stage3_lua":         "a run of the shop has no race, schedule or lock",
+		shopPause + "&lock=stage3_lua":         "a shop run takes no race, schedule or lock",
 		shopPause + "&step=x":                  "there is no step “x”",
 		"%":                                    "“%” is not a parameter",
 		"race=%zz&lock=stage3_lua":             "it cannot be decoded",
@@ -187,9 +187,9 @@ func TestAddressesOfChangedRunsOpen(t *testing.T) {
 	c, file, _ := startLab(t)
 	const gcPause, found = "race=gc-pause&lock=stage2_owner_token", "schedule=AAAtBA&lock=stage2_owner_token"
 	for address, want := range map[string]opened{
-		gcPause + "&step=10":                           {Shown: gcPause, Note: "no step 10 ", Status: "Step 9 of 9."},
-		gcPause + "&beside=stage3_lua&step=99":         {Shown: gcPause, Note: "no step 99 ", Status: "Step 13 of 13."},
-		shopPause + "&step=99":                         {Shown: shopPause, Note: "no step 99 "},
+		gcPause + "&step=10":                           {Shown: gcPause, Note: "no step 10,", Status: "Step 9 of 9."},
+		gcPause + "&beside=stage3_lua&step=99":         {Shown: gcPause, Note: "no step 99,", Status: "Step 13 of 13."},
+		shopPause + "&step=99":                         {Shown: shopPause, Note: "no step 99,"},
 		"schedule=AAtB&lock=stage2_owner_token&step=2": {Shown: found, Note: "make report STAGE=stage2_owner_token SCHEDULE=AAtB"},
 		"play=stage2_owner_token&moves=AAAAAA":         {Shown: "play=stage2_owner_token", Note: "Move 5, “A”, is not possible"},
 	} {

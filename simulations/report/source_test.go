@@ -17,7 +17,7 @@ import (
 func TestHighlights(t *testing.T) {
 	page := completePage(t)
 	require.Len(t, page.Highlights, len(simulations.Stages()))
-	require.Equal(t, "race=gc-pause&lock=stage2_owner_token&beside=stage3_lua", page.Highlights[0].Address())
+	require.Equal(t, "race=gc-pause&lock=stage2_owner_token&beside=stage3_lua", page.Highlights[2].Address())
 	for _, h := range page.Highlights {
 		require.Len(t, h.Runs, 2, h.Title)
 		require.Equal(t, []verdict.Verdict{verdict.Broken, verdict.Holds}, []verdict.Verdict{h.Runs[0].Verdict, h.Runs[1].Verdict}, h.Title)
