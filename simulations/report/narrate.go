@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -59,7 +60,7 @@ func clause(s drawing.Step) string {
 	case s.Group.Times > 0:
 		return i18n.Sprintf("the previous %d steps repeat %d more times", s.Group.Steps, s.Group.Times)
 	case plainEvents[s.Kind] != "":
-		return i18n.Sprintf(plainEvents[s.Kind], s.Actor)
+		return fmt.Sprintf(i18n.Lookup(plainEvents[s.Kind]), s.Actor)
 	}
 	switch s.Kind {
 	case trace.LeaseEnded:

@@ -13,7 +13,7 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// Each lesson has a lock that breaks, beside one that holds, with the source code of both. The first one opens the page.
+// Each lesson has a lock that breaks, beside one that holds, with the source code of both.
 func TestHighlights(t *testing.T) {
 	page := completePage(t)
 	require.Len(t, page.Highlights, len(simulations.Stages()))
