@@ -11,7 +11,7 @@ import (
 
 func TestDiffShowsTheIdeaAndNamesTheRest(t *testing.T) {
 	for _, c := range []struct{ stage, idea, comment, detail string }{
-		{"2", "rand.Text()", "// release deletes the key if", `"crypto/rand"`},
+		{"2", "rand.Text()", "// release reads the key", `"crypto/rand"`},
 		{"3", "unlockScript.Run(", "// release compares", `"embed"`},
 		{"4", "func (l *Lock) wait(", "// wait sends", "TRYAGAIN"},
 		{"5", "func (l *Lock) renewLoop(", "// renewLoop renews", "var notHeldContext"},
