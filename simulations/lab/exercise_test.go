@@ -120,7 +120,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 	require.Contains(t, run(nil, "reset", "3"), "kept: stage3_lua/exercise/lock.go.yours1\n")
 	require.FileExists(t, filepath.Join(folder, "unlock.lua.yours1"))
 	require.NoFileExists(t, filepath.Join(folder, "unlock.lua"))
-	require.Contains(t, run(nil, "reset", "3"), "nothing to reset")
+	require.Regexp(t, `nothing\s+to\s+reset`, run(nil, "reset", "3"))
 	text = run(nil, "compare", "3")
 	require.Contains(t, text, "+   return unlockScript.Run(")
 }
