@@ -96,7 +96,7 @@ func TestExploreIncludesCrashesAfterARenewal(t *testing.T) {
 			lock := toy.Parts{Take: "SET NX GET", Token: "kept after an error", Wait: wait, Renew: "adds", Tell: tell}.Subject()
 			report := Explore(t, lock, Bounds{Faults: 1, Check: []judge.Invariant{judge.NoOrphan}})
 			report.Require(t, verdict.Broken, judge.NoOrphan)
-			want{conflict: trace.OutlivesOwner, of: "A", names: " 16.666s,.* 10s"}.require(t, report)
+			want{conflict: trace.OutlivesOwner, of: "A", names: ` 16\.666s\b.* 10s`}.require(t, report)
 		}
 	}
 }
