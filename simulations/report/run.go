@@ -151,7 +151,7 @@ func OfRace(race world.Scenario, lock locks.Subject, r verdict.Report) Run {
 }
 
 // OneInterleaving is the What of a run that the explorer has found.
-const OneInterleaving = "one way in which the processes' steps can interleave"
+const OneInterleaving = "one interleaving of the steps of the processes"
 
 // OfExploration returns the run that an exploration of a lock has found.
 func OfExploration(lock locks.Subject, r verdict.Report) Run {
