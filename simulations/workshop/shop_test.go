@@ -83,7 +83,8 @@ func TestShopAnswers(t *testing.T) {
 				return
 			}
 			require.Equal(t, a.failsIn, last.Step, message)
-			require.Contains(t, message, a.message)
+			unwrapped := strings.Join(strings.Fields(message), " ")
+			require.Contains(t, unwrapped, a.message)
 
 			if request.Schedule = last.Replay(); request.Schedule != "" {
 				again, err := a.find(t).Run(t.Context(), root, request)
@@ -239,7 +240,7 @@ var wrongHandlers = []handlerAnswer{
 var crashingHandlers = []handlerAnswer{
 	{9, "does not compile", "return missing", "", "undefined: missing"},
 	{9, "panics", `panic("no")`, "one-buyer", "process A panics at handler.go:"},
-	{9, "panics in a goroutine", `go func() { panic("no") }()` + "\n" + sell, "one-buyer", "in Buy:\npanic: no"},
+	{9, "panics in a goroutine", `go func() { panic("no") }()` + "\n" + sell, "one-buyer", "in Buy: panic: no"},
 	{9, "exits", "os.Exit(0); return nil", "one-buyer", "calls os.Exit"},
 	{9, "loops", "for {}", "one-buyer", "handler.go:"},
 	{9, "blocks", "mu.Lock(); mu.Lock(); return nil", "one-buyer", "it is at handler.go:"},
