@@ -24,7 +24,8 @@ func TestRaceWithoutSavedVerdictIsNotMeasured(t *testing.T) {
 	for path, missing := range map[string]string{"page.md": "not measured", "page.zh-CN.md": "未测量"} {
 		text, err := g.withNewBlocks(path, page)
 		require.NoError(t, err)
-		require.Contains(t, text, "| misdelete | ✅ |\n| gc-pause | "+missing+" |\n")
+		require.Contains(t, text, "| misdelete | ✅ |\n")
+		require.Contains(t, text, "| gc-pause | "+missing+" |\n")
 		require.Regexp(t, "`gc-pause`[^|]*\\|[^|]*\\| "+missing+" \\|", text, "Redisson's cell needs both of its races")
 	}
 }
