@@ -141,4 +141,4 @@ concurrent-packages = redislocklab/stage% redislocklab/simulations/beyond% redis
 check-race:
 	@echo '$(if $(has-compiler),go test -race -short,Without a C compiler no test runs with the race detector.)'
 	@$(if $(has-compiler),go test -race -short -vet=off $(filter $(concurrent-packages),$(PACKAGES)))
-	@$(if $(has-compiler),go test -race -vet=off -run 'ClientOfAnotherProcess|SharedClientHidesNoBug|SelectAfterAnExpiry' ./simulations/internal/appcheck)
+	@$(if $(has-compiler),go test -race -tags long -vet=off -run 'ClientOfAnotherProcess|SharedClientHidesNoBug|SelectAfterAnExpiry' ./simulations/internal/appcheck)

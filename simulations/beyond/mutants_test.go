@@ -19,7 +19,7 @@ import (
 // One binary has all mutants, each with a copy of its tests, because the compiler and the linker take longer than the
 // tests. Each mutant runs in a process of its own, because it may panic. The tests must pass on a copy without a fault.
 func TestMutantsAreDetected(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	s, added := newSuite(t), map[string]bool{}
 	once := func(name string) bool {
 		defer func() { added[name] = true }()
@@ -28,9 +28,6 @@ func TestMutantsAreDetected(t *testing.T) {
 	names := map[string]string{} // of the copies
 	for i, m := range mutants {
 		lock := path.Dir(m.file)
-		if !once(lock) && !testlevel.IsLong() { // one mutant of each lock
-			continue
-		}
 		names[m.name] = fmt.Sprint("mutant", i)
 		s.addCopy(names[m.name], lock, m.pkg)
 		s.edit(path.Join(names[m.name], m.file), m.old, m.new)
@@ -54,9 +51,6 @@ func TestMutantsAreDetected(t *testing.T) {
 	require.NoError(t, err, "a test fails without a fault:\n%s", output)
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) {
-			if names[m.name] == "" {
-				testlevel.Long(t)
-			}
 			test := names[m.name] + "." + m.test
 			output, err := run(test+"$", "5s") // a mutant may hang
 			require.Error(t, err, "no test has failed:\n%s", output)

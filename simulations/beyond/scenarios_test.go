@@ -78,7 +78,7 @@ func TestExploreFenced(t *testing.T) {
 
 // In every interleaving, native deletes only its own key.
 func TestExploreNative(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, bounds := range []explorer.Bounds{{Actors: 3}, {Faults: 1}} {
 		report := explorer.Explore(t, beyond.Subjects()[2], bounds)
 		report.Require(t, verdict.Holds, "")

@@ -34,7 +34,7 @@ func (g gate) ProcessHook(redis.ProcessHook) redis.ProcessHook {
 }
 
 func TestMutexHeldDuringCommand(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	duringCommand := want{cause.Mutex, false, "during a command"}
 	command := func(l testLock) { l.Get(context.Background(), "key") }
 	for name, do := range map[string]func(l testLock){
@@ -148,7 +148,7 @@ func TestEndlessLoop(t *testing.T) {
 }
 
 func TestSystemCall(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	t.Parallel()
 	r, w, err := os.Pipe()
 	require.NoError(t, err)

@@ -158,7 +158,7 @@ var table = []Command{
 		Group: project, Target: "test",
 		Examples: []Example{{
 			Help:        i18n.Mark("run the quick tests: a minute"),
-			WithoutMake: "`go test -short -vet=off ./...`",
+			WithoutMake: "`go test ./...`",
 			inCourse:    true,
 		}},
 	}, {

@@ -17,7 +17,7 @@ import (
 )
 
 func TestComparisonsAreTranslated(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	i18n.Use("zh")
 	t.Cleanup(func() { i18n.Use("") })
 	g := &Generator{T: t, Root: "../.."}

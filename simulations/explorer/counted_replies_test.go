@@ -90,7 +90,7 @@ func (l *quorumLock) sendToAll(send func(redis.UniversalClient) bool) (succeeded
 
 // If a lock only counts replies, states that differ only in the order of the replies may merge.
 func TestCountedRepliesHideNoViolation(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, lock := range map[string]quorumLock{
 		"majority":        {quorum: 2},
 		"one server":      {quorum: 1},

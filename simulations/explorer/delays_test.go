@@ -103,12 +103,8 @@ func TestKeyOfALateRequestMustExpire(t *testing.T) {
 }
 
 func TestStagesHoldWithDelays(t *testing.T) {
-	testlevel.Normal(t)
-	stages := simulations.Stages()[2:]
-	if !testlevel.IsLong() {
-		stages = stages[:2]
-	}
-	for _, stage := range stages {
+	testlevel.Long(t)
+	for _, stage := range simulations.Stages()[2:] {
 		report := Explore(t, stage, Bounds{Faults: 1, OnlyFaults: faults.Delays.Letters()})
 		require.Equal(t, verdict.Holds, report.Verdict, "%s: %s\n%s", stage.Name, report.Schedule, report)
 	}
@@ -124,14 +120,10 @@ func TestLateRequestsLeadToTheExpectedStates(t *testing.T) {
 
 // With all faults together, most locks have too many schedules for TestReductionsHideNoViolation.
 func TestReductionsWithDelays(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	subjects, maxSchedules := simulations.Stages()[1:], 300
-	if !testlevel.IsLong() {
-		subjects, maxSchedules = subjects[2:3], 60
-	} else {
-		for n := range 6 {
-			subjects = append(subjects, toy.Random(n))
-		}
+	for n := range 6 {
+		subjects = append(subjects, toy.Random(n))
 	}
 	for _, letter := range strings.Split(faults.Delays.Letters(), "") {
 		compared := 0

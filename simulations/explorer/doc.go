@@ -169,8 +169,10 @@
 // judged. These tests do not notice if a state lacks the pending steps, the rest of the timeout, or the processes that may
 // still write.
 //
-// After a change of a lock, TestSavedSchedules shows which schedules of earlier releases replay differently. Accept no more
-// of them than a fix requires.
+// After a change of a lock, this test shows which schedules of earlier releases replay differently. Accept no more of them
+// than a fix requires.
+//
+//	go test -tags long -run TestSavedSchedules ./simulations/explorer
 //
 // The explorer must also find the bug of every mutant, which is a stage with deliberate edits. To add one, add its stage,
 // promise, bounds and edits to mutants_list_test.go, and run:

@@ -25,7 +25,7 @@ import (
 
 // testedStages returns the first three stages at the quick level, because the others have many more schedules.
 func testedStages() []locks.Subject {
-	if testing.Short() {
+	if !testlevel.IsLong() {
 		return simulations.Stages()[:3]
 	}
 	return simulations.Stages()
@@ -133,7 +133,7 @@ func TestExploreChecksTheRequestedPromises(t *testing.T) {
 // A reply is lost, and Unlock is called again: stage 3 returns "not held", although its first call has
 // released the lock. From stage 4 on, a receipt key records the release.
 func TestExploreHonestAfterALostReply(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	bounds := Bounds{Expiries: -1, Faults: 1, Check: []judge.Invariant{judge.Honest}}
 	for i, want := range []verdict.Verdict{verdict.Broken, verdict.Broken, verdict.Broken, verdict.Holds, verdict.Holds} {
 		require.Equal(t, want, Explore(t, simulations.Stages()[i], bounds).Verdict, simulations.Stages()[i].Name)
@@ -207,7 +207,7 @@ func unlockWithDEL(ctx context.Context, l *lock) error {
 // The explorer must recognize random tokens of any type as such: otherwise no run can be repeated. The lock
 // deletes keys of other processes.
 func TestExploreWithAnyTypeOfToken(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, token := range map[string]func() any{
 		"hexadecimal":  func() any { return fmt.Sprintf("%016x%010x", rand.Uint64(), rand.Uint32()) },
 		"number":       func() any { return rand.Int64() },
@@ -234,7 +234,7 @@ func TestExploreWithAnyTypeOfToken(t *testing.T) {
 
 // A limit ends an exploration at the same point each time, whatever else the machine does.
 func TestLimitsOfTheWork(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	subject := simulations.Stages()[2]
 	all := Explore(t, subject, Bounds{Faults: 1})
 	require.Equal(t, verdict.Holds, all.Verdict)

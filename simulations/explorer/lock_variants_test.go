@@ -93,7 +93,7 @@ func (w want) require(t *testing.T, report verdict.Report) {
 var lockVariants = slices.Concat(keyVariants, commandVariants, waitVariants, renewalVariants)
 
 func TestExploreLockVariants(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, test := range lockVariants {
 		t.Run(test.name, func(t *testing.T) {
 			subject := test.lock.Subject()

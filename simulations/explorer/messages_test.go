@@ -60,7 +60,7 @@ func (l *messageLock) Unlock(ctx context.Context) error {
 
 // States with different messages must not merge, although the messages are similar.
 func TestReductionsWithSimilarMessages(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	long := strings.Repeat("x", 600)
 	for name, messages := range map[string][2]string{
 		"7 characters":   {"release", "recover"},

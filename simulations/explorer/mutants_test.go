@@ -8,7 +8,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -45,20 +44,14 @@ type finding struct {
 // All mutants are packages of one temporary module, so that the compiler and the linker, which are slower
 // than the explorer, run once.
 func TestExplorerCatchesMutants(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	module := t.TempDir()
 	writeModule(t, module, root)
 
 	imports, calls := "", ""
-	selected := mutants
-	if !testlevel.IsLong() { // one for each promise
-		selected = slices.Clone(mutants)
-		slices.SortStableFunc(selected, func(a, b mutant) int { return cmp.Compare(a.breaks, b.breaks) })
-		selected = slices.CompactFunc(selected, func(a, b mutant) bool { return a.breaks == b.breaks })
-	}
-	for _, m := range selected {
+	for _, m := range mutants {
 		m.write(t, root, module)
 		imports += fmt.Sprintf("import %s %q\n", m.folder(), "mutants/"+m.folder())
 		calls += fmt.Sprintf("\texplore(t, %q, %s.New, %#v)\n", m.name, m.folder(), m.bounds)
@@ -67,7 +60,7 @@ func TestExplorerCatchesMutants(t *testing.T) {
 	found := explore(t, module)
 
 	fmt.Fprintf(t.Output(), "%-44s %-5s  %-12s  %s\n", "mutant", "stage", "breaks", "schedule")
-	for _, m := range selected {
+	for _, m := range mutants {
 		t.Run(m.folder(), func(t *testing.T) {
 			report := found[m.name].Report
 			require.Equal(t, found[m.name].All, found[m.name].Reduced, "the reductions hide a violation")
@@ -86,6 +79,7 @@ func TestExplorerCatchesMutants(t *testing.T) {
 const suite = `package mutants
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"

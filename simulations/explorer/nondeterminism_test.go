@@ -65,7 +65,7 @@ func TestExploreFindsNondeterministicViolations(t *testing.T) {
 	}}
 	for name, lock := range map[string]toy.Locker{"Unlock": unlockMayDoNothing, "renewal": renewalMayPersist} {
 		t.Run(name, func(t *testing.T) {
-			for range testlevel.Choose(1, 5, 5) {
+			for range testlevel.Choose(1, 5) {
 				bounds := Bounds{Actors: 1, Faults: 1, Check: []judge.Invariant{judge.NoOrphan}}
 				report := Explore(t, lock.Subject(), bounds)
 				report.Require(t, verdict.Broken, judge.NoOrphan)
@@ -79,7 +79,7 @@ func TestExploreFindsNondeterministicViolations(t *testing.T) {
 }
 
 func TestStagesAreDeterministic(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, stage := range simulations.Stages()[2:] {
 		for _, bounds := range []Bounds{{}, {}, {}, {Actors: 1, Expiries: 2, Faults: 1}} {
 			e := newExplorer(t, stage, bounds, reduced)

@@ -140,9 +140,9 @@ func randomLock(seed uint64) locks.Subject {
 // What follows a state must not depend on how a run came to it. If a state lacks something, an exploration with
 // reductions misses schedules, even if no violation is among them.
 func TestReductionsHideNoViolationOfRandomLocks(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	const maxSchedules = 300
-	for seed := range testlevel.Choose[uint64](0, 5, 50) {
+	for seed := range uint64(50) {
 		subject := randomLock(seed)
 		if !sameWithoutReductions(t, subject, Bounds{}, maxSchedules) {
 			sameWithoutReductions(t, subject, Bounds{Expiries: -1}, maxSchedules)

@@ -37,7 +37,7 @@ func TestReductionsHideNoViolation(t *testing.T) {
 	if !testlevel.IsLong() {
 		subjects = testedStages()
 	}
-	maxSchedules := testlevel.Choose(50, 300, 300)
+	maxSchedules := testlevel.Choose(50, 300)
 	for _, subject := range subjects {
 		t.Run(subject.Name, func(t *testing.T) {
 			if !sameWithoutReductions(t, subject, Bounds{}, maxSchedules) { // and there are more with other bounds
@@ -77,7 +77,7 @@ func sameWithoutReductions(t *testing.T, subject locks.Subject, bounds Bounds, m
 // A command that Redis blocks ends some time after it was sent, not after the process wanted to send it. So
 // a state must include when it was sent.
 func TestReductionsWithBlockedCommands(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	lock := toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
 		for ctx.Err() == nil {
 			if n, err := l.Ask(context.WithoutCancel(ctx), ttl); n > 0 || err != nil {
@@ -116,7 +116,7 @@ func watchingLock(before func(ctx context.Context, l *toy.Locker) error, others 
 // EXEC fails if a watched key was written since WATCH, even if its value is the old one again. So a state must
 // include that, and another process can change it by a step that is local otherwise.
 func TestReductionsWithWatch(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	lock := watchingLock(func(context.Context, *toy.Locker) error { return nil })
 	requireSameWithoutReductions(t, lock, Bounds{})
 	requireSameWithoutReductions(t, lock, Bounds{Actors: 1, Faults: 1})
@@ -128,7 +128,7 @@ func TestReductionsWithWatch(t *testing.T) {
 
 // EXEC also fails after a write that changes nothing, and does not fail after a write to another key.
 func TestReductionsWithWatchAndWritesThatChangeNothing(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, watched := range []string{"counter", "another"} {
 		lock := watchingLock(func(ctx context.Context, l *toy.Locker) error {
 			return l.Client.Set(ctx, "counter", "same", 0).Err()
@@ -151,7 +151,7 @@ func TestAdmissionAgreesWithKey(t *testing.T) {
 
 // The judge's own attempts to acquire the lock start a watchdog, too. It ends when Redis says that the lock was released.
 func TestAttemptsOfTheJudgeLeaveNothingBehind(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	subject := lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		n, err := l.Attempt(ctx, ttl)
 		if n > 0 {

@@ -90,7 +90,7 @@ func TestReplayRenewalAfterALostUnlock(t *testing.T) {
 
 // Each renewal adds to the lease. The violation needs a renewal, and then a crash.
 func TestExploreIncludesCrashesAfterARenewal(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, wait := range []string{"", "half a lease"} {
 		for _, tell := range []string{"", "in time"} {
 			lock := toy.Parts{Take: "SET NX GET", Token: "kept after an error", Wait: wait, Renew: "adds", Tell: tell}.Subject()

@@ -43,7 +43,7 @@ func TestReplayerEqualsSingleReplays(t *testing.T) {
 
 // A replay knows neither the expiries nor the faults that a game allowed, and must still show the same run.
 func TestRandomGamesReplay(t *testing.T) {
-	games := testlevel.Choose(1, 10, 60)
+	games := testlevel.Choose(1, 60)
 	for seed, subject := range slices.Concat(simulations.Stages(), articles.Subjects()) {
 		random, replayer := rand.New(rand.NewPCG(uint64(seed), 0)), NewReplayer(subject)
 		for range games {

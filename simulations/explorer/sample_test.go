@@ -25,7 +25,7 @@ func TestSampleFindsViolations(t *testing.T) {
 }
 
 func TestSampleNeverHolds(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	bounds := Bounds{Actors: 2, Expiries: -1}
 	sample := func() Sampled {
 		return Sample(t, simulations.Stages()[4], bounds, func(runs int) bool { return runs < 300 })
@@ -40,7 +40,7 @@ func TestSampleNeverHolds(t *testing.T) {
 }
 
 func TestSampleIgnoresOnlyTheGivenPromises(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	sample := func(ignored judge.Invariant) verdict.Verdict {
 		bounds := Bounds{Ignore: []judge.Invariant{ignored}}
 		return Sample(t, simulations.Stages()[0], bounds, func(runs int) bool { return runs < 200 }).Verdict

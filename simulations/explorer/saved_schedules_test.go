@@ -22,7 +22,7 @@ import (
 // Users save schedules, so a change of a lock should alter no more of them than it must. The file explains its columns.
 // -update rewrites the last one, but does not accept that a broken run ends differently.
 func TestSavedSchedules(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	const file = "testdata/saved_schedules.txt"
 	saved, err := os.ReadFile(file)
 	require.NoError(t, err)

@@ -26,7 +26,7 @@ import (
 // executes every transition.
 func TestTransitionCachePredictsTheSameGraph(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(2)) // with concurrent workers, wherever it runs
-	subjects := simulations.Stages()[2:testlevel.Choose(3, 4, 4)]
+	subjects := simulations.Stages()[2:testlevel.Choose(3, 4)]
 	if testlevel.IsLong() {
 		for n := range 5 {
 			subjects = append(subjects, toy.Random(n))

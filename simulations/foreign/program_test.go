@@ -11,7 +11,7 @@ import (
 
 // The go command accepts no additional files in the module cache, where the lab may be.
 func TestProgramIsOutsideOfTheLab(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, files := range map[string]map[string]string{
 		"a module": {"go.mod": "module shop\n\ngo 1.26.0\n"}, "no module": nil,
 	} {

@@ -23,7 +23,7 @@ func TestRecordedPaths(t *testing.T) {
 
 // The type checker accepts this file, and the compiler does not.
 func TestCompilerErrorHasTheRealPath(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	files := map[string][]byte{"lock.go": []byte(plainLock + "\n//go:noinline\nvar x int\n")}
 	_, err := Lock{Root: root, Folder: root + "/stage1_setnx/exercise", Files: files}.Build(t.Context(), t.TempDir())
 	require.Regexp(t, `^stage1_setnx/exercise/lock.go:\d+.*misplaced compiler directive`, err)

@@ -12,7 +12,7 @@ import (
 
 // A random delay is fixed, so that runs repeat. A random token stays random.
 func TestFixRandomDelays(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	const code = `package lock
 

@@ -11,7 +11,7 @@ import (
 
 // A package is rebuilt for each process if its variables can differ between processes.
 func TestFindState(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	t.Setenv("GOPROXY", "off")
 	var judge *judgePackages
 	for declaration, perProcess := range map[string]bool{

@@ -32,9 +32,9 @@ import (
 // levels are the locks of make play.
 var levels = slices.Concat(simulations.Stages(), articles.Subjects())
 
-// testedLevels returns the levels that a test plays: with -short, only some.
+// testedLevels returns the levels that a test plays: at the quick level, only some.
 func testedLevels() []locks.Subject {
-	if testing.Short() {
+	if !testlevel.IsLong() {
 		return levels[:3]
 	}
 	return levels
@@ -93,7 +93,7 @@ func TestEveryLevelIsWonWithItsPar(t *testing.T) {
 
 // No shorter list of moves wins. The test plays all of them.
 func TestParIsMinimal(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	g := newGame(t, 0)
 	g.Bounds, g.shortestWins = explorer.Bounds{}, map[state]verdict.Report{}
 	par := g.par(g.current)
@@ -112,7 +112,7 @@ func TestParIsMinimal(t *testing.T) {
 
 // After undo, the screen is the same as in a new game with the remaining moves.
 func TestUndoEqualsANewGame(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for level := range levels {
 		random, g := rand.New(rand.NewPCG(uint64(level), 0)), newGame(t, level)
 		for range 12 {
@@ -145,7 +145,7 @@ func TestHintsLeadToTheWin(t *testing.T) {
 
 // "A", "Ar" and "A2" are different moves, although each schedule begins with "A".
 func TestHintsAfterAPrefixOfTheBestMove(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, test := range []struct {
 		lock        locks.Subject
 		bounds      explorer.Bounds
@@ -183,7 +183,7 @@ func (g *Game) followHints(name string) {
 // Everything that the game prints fits into a terminal of 80 columns, and leaves no sentence in English if the output
 // is Chinese. Commands, promises and replies stay.
 func TestOutputInBothLanguages(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	t.Cleanup(func() { i18n.Use("") })
 	sentence := regexp.MustCompile(`[a-z]+ [a-z]+ [a-z]+`)
 	for _, language := range []string{"", "zh"} {
@@ -245,7 +245,7 @@ func TestEnds(t *testing.T) {
 		{levels[1], explorer.Bounds{}, "aaatba\nu\na", Won},
 		{levels[0], explorer.Bounds{}, "aatba\nr\naatb", Left},
 	} {
-		if test.end == TooLong && testing.Short() {
+		if test.end == TooLong && !testlevel.IsLong() {
 			continue
 		}
 		g := newGame(t, 0)

@@ -130,7 +130,7 @@ func TestExplorationsDoNotContradictRaces(t *testing.T) {
 
 // The output names the half of no-orphan exactly if the explorer ignores a process that is locked out by its own key.
 func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, lock := range simulations.Stages()[:3] {
 		for _, checked := range [][]judge.Invariant{
 			judge.Promises(lock), {judge.NoOrphan}, {judge.NoOrphan, judge.OwnerOnly}, {judge.OwnerOnly, judge.NoOrphan, judge.Told},

@@ -21,7 +21,7 @@ import (
 )
 
 func TestJudgeOutput(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	lab := labWithBuiltStages(t)
 	text := lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0")
 	golden.Require(t, "judge", text+"\n"+lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0", "", "", "", "all"))
@@ -43,7 +43,7 @@ func TestJudgeRefusesBadInputWithStatus2(t *testing.T) {
 
 // The reason why a lock cannot be judged is one sentence in the language of the output.
 func TestJudgeExplainsAWrongFolder(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	t.Cleanup(func() { i18n.Use("") })
 	lab := newLab(t)
 	text := ""

@@ -162,7 +162,7 @@ func TestLastLesson(t *testing.T) {
 }
 
 func TestLessonsWithoutAnOptionalPart(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		for _, args := range [][]string{{"lesson", "0", "more"}, {"job", "SHOW=more"}} {
 			require.ErrorIs(t, lab.Run(args, false), errNoOptionalPart)
@@ -215,7 +215,7 @@ func TestNoPauseFollowsTheHeadingOfARace(t *testing.T) {
 
 // Lesson 4 does not run the exercise, but a lock of its own that behaves like the starter.
 func TestLesson4ShowsTheRunOfItsExercise(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	lab := newLab(t)
 	timeline := regexp.MustCompile(`(?s)clock A.*?<- too late`).FindString(lab.showLesson("4", ""))
 	require.NotEmpty(t, timeline)

@@ -21,7 +21,7 @@ import (
 )
 
 func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
 	l.solve(1)
 	for _, place := range []string{"lesson 0", "exercise 1", "lesson 3", "lesson own", solutionStop} {
@@ -39,7 +39,7 @@ func TestQuittingAtAnyPromptLosesNothing(t *testing.T) {
 }
 
 func TestJumpGoesPastSolvedExercises(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
 	l.solve(3)
 	require.NoError(t, bookmark{next: "exercise 5"}.save(l.Root))
@@ -57,7 +57,7 @@ func TestJumpGoesPastSolvedExercises(t *testing.T) {
 }
 
 func TestCarryNamesTheFilesThatItChanges(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
 	from, to := workshop.All()[2], workshop.All()[3]
 	withoutScript, err := from.Starter(l.Root)
@@ -68,7 +68,7 @@ func TestCarryNamesTheFilesThatItChanges(t *testing.T) {
 }
 
 func TestFailedCarryDoesNotBlockTheCourse(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
 	l.solve(1)
 	from, to := filepath.Join(l.Root, workshop.All()[0].Folder), filepath.Join(l.Root, workshop.All()[1].Folder)
@@ -89,7 +89,7 @@ func TestPassLeadsToMakeNextIfThatGoesOnThere(t *testing.T) {
 }
 
 func TestNextWithAnUnusableBookmark(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
 	file := filepath.Join(l.Root, bookmarkFile)
 	for _, text := range []string{"\xff\xfen\x00e\x00x\x00t\x00:\x00", "next: exercise 99\n"} {
@@ -106,7 +106,7 @@ func TestNextWithAnUnusableBookmark(t *testing.T) {
 }
 
 func TestNextNoticesAnEditInTheWrongFile(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	if _, err := exec.LookPath("git"); err != nil {
 		t.Skip(err)
 	}
@@ -153,7 +153,7 @@ func TestFailureInTheCourseHasNoLaterTerms(t *testing.T) {
 }
 
 func TestOwnLessonKeepsThePlace(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
 	require.Regexp(t, `(?s)locktest.Explore.*make next\n$`, l.jump(ownLesson))
 	require.NoFileExists(t, filepath.Join(l.Root, bookmarkFile))
@@ -195,7 +195,7 @@ func TestOwnLessonTakesTwoVisits(t *testing.T) {
 }
 
 func TestLostBookmarkSkipsNoLesson(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
 	l.solve(1)
 	l.next(nil) // carries the lock to exercise 2

@@ -101,7 +101,7 @@ func (l *learner) changed(number int) bool {
 }
 
 func TestNextLeadsThroughTheCourse(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		l := newLearner(t, lab)
 		require.Contains(t, l.next(nil), "sync.Mutex")
@@ -112,9 +112,6 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 		for i, s := range stops {
 			if s.exercise == nil {
 				continue
-			}
-			if !testlevel.IsLong() && s.lesson == paymentLesson {
-				return // this lesson builds its starter, and with it the copy of the lab
 			}
 			e := *s.exercise
 			path = append(path, e.Number)

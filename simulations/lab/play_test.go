@@ -12,7 +12,7 @@ import (
 )
 
 func TestPlayExitStatus(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for moves, end := range map[string]error{
 		"AAAtBA": nil, "aaatba": nil, "aaaabbbb": exitStatus(game.AllDone), "aaa": exitStatus(game.Left), "acbc": exitStatus(game.Left),
 	} {
@@ -63,7 +63,7 @@ func TestReplayCommandOfAGameWithThreePromises(t *testing.T) {
 }
 
 func TestPlayLockInAFolder(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	won := newLab(t).run(nil, "play-lock", "stage2_owner_token", "AAAtBA")
 	require.Contains(t, won, "owner-only")
 	require.Contains(t, won, "make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA\n")

@@ -26,7 +26,7 @@ func requireReplays(t *testing.T, lab testLab, want error, command string) (outp
 }
 
 func TestSchedulesOfExplorationsReplay(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, stage := range []string{"1", "2"} {
 		for _, bounds := range []string{"", "ACTORS=3 FAULTS=1", "FAULTS=2"} {
 			for _, sample := range []string{"", " SAMPLE=1m"} {
@@ -44,7 +44,7 @@ func TestSchedulesOfGamesReplay(t *testing.T) {
 }
 
 func TestReplaySaysThatTheLockMayHaveChanged(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	lab := newLab(t)
 	require.Contains(t, lab.run(nil, "replay", "4", "ABtAABBB"), schedule.MayBeOutdated())
 	require.ErrorContains(t, lab.Run([]string{"replay", "4", "AstAABABB"}, false), schedule.MayBeOutdated())

@@ -18,7 +18,7 @@ import (
 
 // The page about a lock opens with its violation, and shows the lines that cause it.
 func TestReportLock(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	page := func(folder string) report.Page {
 		lab := labWithBuiltStages(t)
 		lock, err := parseLock(arguments{lock: folder, actors: "2", expiries: "1", faults: "0"})

@@ -35,7 +35,7 @@ func TestShopLessons(t *testing.T) {
 
 // Only SHOW=more prints an optional part. The required part names that command, also in make next.
 func TestShopLessonsHaveOptionalParts(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		for _, c := range []struct{ lesson, optional, next string }{
 			{shopLesson, "10.001s", "make payment"},

@@ -35,7 +35,7 @@ func busyboxPath(t *testing.T) string {
 }
 
 func TestLabIsBuiltOnlyAfterAChange(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	t.Run("the system's tools", func(t *testing.T) { checkBuilds(t, os.Getenv("PATH")) })
 	t.Run("busybox", func(t *testing.T) { checkBuilds(t, busyboxPath(t)) })
 }

@@ -33,7 +33,7 @@ func withChanges(t *testing.T, changes map[string][2]string) string {
 
 // Participants break stages on purpose. A lesson must not explain a run that did not happen.
 func TestChangedStagesAreNoticed(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	run := program(t, t.TempDir(), root, withChanges(t, map[string][2]string{

@@ -51,7 +51,7 @@ func copyLock(t *testing.T, stage, folder string) {
 }
 
 func TestProgramRunsInEveryFolder(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	run := program(t, t.TempDir(), root) // as after go install
@@ -95,7 +95,7 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 
 // make builds the program without its source folder, but into the clone.
 func TestProgramFindsTheCloneThatContainsIt(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	clone := t.TempDir()
 	run := program(t, filepath.Join(clone, ".build"), "redislocklab")
 	output, status := run(t.TempDir(), "diff2")

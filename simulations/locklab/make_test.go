@@ -67,7 +67,7 @@ func TestCodeThatDoesNotCompile(t *testing.T) {
 
 // After the first lesson, no package and no test needs the network to compile.
 func TestFirstBuildDownloadsAllModules(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	downloaded, err := exec.Command("go", "env", "GOMODCACHE").Output()
 	require.NoError(t, err)
 	empty := t.TempDir()

@@ -59,7 +59,7 @@ func inTerminal(t *testing.T, command *exec.Cmd, term, typed string) (shown stri
 
 // Each command prints escape codes in an ordinary terminal, and none in a dumb one.
 func TestDumbTerminalGetsNoEscapeCodes(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	lab := filepath.Join(t.TempDir(), "lab")
 	output, err := exec.Command("go", "build", "-o", lab, ".").CombinedOutput()
 	require.NoError(t, err, "%s", output)

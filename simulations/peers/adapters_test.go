@@ -13,7 +13,7 @@ import (
 // The adapters that judge-your-lock.md and package userlock name work with make judge. The verdicts on redislock
 // equal the saved ones.
 func TestAdapters(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	saved := readSaved(t, root).Find("redislock default").Races
 	for _, name := range []string{"redislock", "acquire"} {
 		judged, err := userlock.Lock{Folder: "simulations/peers/adapters/" + name}.Run(t.Context(), "../..", func(userlock.Finding) {})

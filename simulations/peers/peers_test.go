@@ -29,15 +29,11 @@ import (
 	"redislocklab/simulations/world"
 )
 
-// The saved verdicts are the current ones; a race may have none yet. Real servers and other languages are for the long level.
+// The saved verdicts are the current ones; a race may have none yet.
 func TestVerdicts(t *testing.T) {
-	testlevel.Normal(t)
-	selected := halfOfRedisson
-	if !testlevel.IsLong() {
-		selected = simulatedInGo
-	}
+	testlevel.Long(t)
 	all, saved := slices.Concat(columns(), programColumns()), readSaved(t, root)
-	results := runAll(t, all, selected)
+	results := runAll(t, all, halfOfRedisson)
 	for i, c := range all {
 		lock := saved.Find(c.Name)
 		for _, race := range simulations.Scenarios() {
@@ -59,8 +55,6 @@ func TestVerdicts(t *testing.T) {
 		}
 	}
 }
-
-func simulatedInGo(c column, _ string) bool { return c.program == nil && !c.needsServer }
 
 // halfOfRedisson selects each race for only one of RLock and RFencedLock, which share most of their code, and take long.
 // The README quotes RLock with its watchdog, so that one gets the races of its table.

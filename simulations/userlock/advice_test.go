@@ -81,7 +81,7 @@ func TestTwoHoldersNeedsARunWithTwo(t *testing.T) {
 }
 
 func TestExplorationIsSkippedOnlyForAnUnsafeLock(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for lock, worst := range map[string]Consequence{"plain delete": TwoHolders, "always sets the TTL": Unprotected, "truncates": "", "": ""} {
 		s := sessionFor(t, lock)
 		s.StopsEarly = true

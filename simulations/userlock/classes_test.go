@@ -74,7 +74,7 @@ func TestClassesOfBugs(t *testing.T) {
 	for _, class := range classes {
 		t.Run(class.lock, func(t *testing.T) {
 			if !slices.Contains(quickClasses, class.lock) {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			c := concludeWithoutRules(sessionFor(t, class.lock))
 			require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
@@ -109,7 +109,7 @@ func requireModest(t *testing.T, c Conclusion) {
 }
 
 func TestCorrectTwins(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	text := ""
 	for _, lock := range []string{
 		"", "one client", "watchdog", "sleeps", "watchdog; sleeps", "watchdog; one client",
@@ -125,7 +125,7 @@ func TestCorrectTwins(t *testing.T) {
 
 // These locks poll, so a lost reply and a slow network delay them. Nothing else is wrong.
 func TestCorrectTwinsThatWait(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, lock := range []string{"waits", "waits; watchdog", "waits; watchdog after a wait"} {
 		c := concludeWithoutRules(sessionFor(t, lock))
 		require.Equal(t, Delay, c.Violations[0].Consequence(), lock)
@@ -138,7 +138,7 @@ func TestCorrectTwinsThatWait(t *testing.T) {
 }
 
 func TestAssumptionsAboutTheWatchdog(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	const useLock, keepContext = "use Lock for long work", "context passed to TryLock"
 	for lock, assumed := range map[string][]string{
 		"":                             nil,

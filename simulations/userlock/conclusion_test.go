@@ -181,7 +181,7 @@ func decisions(c Conclusion) []string {
 
 // In Chinese, each sentence has other words, in the parent and in the child. So a decision that reads one would differ.
 func TestVerdictDoesNotDependOnWording(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	t.Cleanup(func() { i18n.Use("") })
 	const release = `return l.c.Eval(ctx, "` + releaseScript + `", []string{l.key}, l.token).Err()`
 	// Only a rule uses a second name.
@@ -193,25 +193,21 @@ func TestVerdictDoesNotDependOnWording(t *testing.T) {
 		lock    Lock
 		verdict verdict.Verdict
 		cause   cause.Cause // of the lock, or of one step
-		normal  bool        // judge the lock at the normal level, too
 	}{
-		"a panic in a rule":       {inRule(`panic("no")`), verdict.Broken, cause.Panic, true},
-		"a crash in a rule":       {inRule(`go panic("no"); time.Sleep(time.Second)`), verdict.Broken, cause.Fatal, false},
-		"an exit in a rule":       {inRule(`log.Fatal("no")`), verdict.Broken, cause.Exit, false},
-		"an exit in a race":       {inUnlock(`log.Fatal("no")`), verdict.Broken, cause.Exit, false},
-		"a call that hangs":       {inUnlock(`select {}`), verdict.Broken, "", false},
-		"a lock that never works": {lockInGo(t, "return false, nil", release), verdict.Broken, cause.CannotAcquire, false},
-		"its own client":          {inUnlock(`redis.NewClient(&redis.Options{Network: "unix", Addr: "none"})`), verdict.NotJudged, cause.OwnConnection, false},
+		"a panic in a rule":       {inRule(`panic("no")`), verdict.Broken, cause.Panic},
+		"a crash in a rule":       {inRule(`go panic("no"); time.Sleep(time.Second)`), verdict.Broken, cause.Fatal},
+		"an exit in a rule":       {inRule(`log.Fatal("no")`), verdict.Broken, cause.Exit},
+		"an exit in a race":       {inUnlock(`log.Fatal("no")`), verdict.Broken, cause.Exit},
+		"a call that hangs":       {inUnlock(`select {}`), verdict.Broken, ""},
+		"a lock that never works": {lockInGo(t, "return false, nil", release), verdict.Broken, cause.CannotAcquire},
+		"its own client":          {inUnlock(`redis.NewClient(&redis.Options{Network: "unix", Addr: "none"})`), verdict.NotJudged, cause.OwnConnection},
 		"a missing feature": {
 			inUnlock(`if l.c.Eval(ctx, "cmsgpack.pack(1) return 1", nil).Err() != nil { log.Fatal("no") }`),
-			verdict.NotJudged, cause.MissingFeature, false,
+			verdict.NotJudged, cause.MissingFeature,
 		},
-		"a program that exits": {programWith(t, "exit"), verdict.NotJudged, cause.ProgramRefused, true},
+		"a program that exits": {programWith(t, "exit"), verdict.NotJudged, cause.ProgramRefused},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if !test.normal {
-				testlevel.Long(t)
-			}
 			test.lock.Bounds = explorer.Bounds{Expiries: noExpiry}
 			i18n.Use("en")
 			english := concludeLock(t, test.lock)

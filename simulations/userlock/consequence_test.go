@@ -54,7 +54,7 @@ func TestWatchdogMustNotOutliveAFailedUnlock(t *testing.T) {
 }
 
 func TestFailedUnlockIsExplainedByTheSimplestRun(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	s := sessionFor(t, "watchdog; stops after the release; never stops after an error")
 	s.Length, s.Bounds.Actors, s.Bounds.Expiries, s.Bounds.Faults = 2, 1, 1, 1
 	s.examine()
@@ -84,7 +84,7 @@ func TestKeyWithoutTTLIsNotBlamedOnAWatchdog(t *testing.T) {
 
 // Time can pass between any two renewals of such a watchdog, but no call is endless.
 func TestWatchdogAfterAFailedUnlockBreaksOnlyNoOrphan(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for promise, want := range map[judge.Invariant]verdict.Verdict{judge.NoOrphan: verdict.Broken, judge.OwnerOnly: verdict.Holds} {
 		s := sessionFor(t, "watchdog; stops after the release", promise)
 		s.Bounds.Actors, s.Bounds.Expiries, s.Bounds.Faults = 1, 1, 1

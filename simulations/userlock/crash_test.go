@@ -169,7 +169,7 @@ func rescue()                                     { recover() }
 `
 
 func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	lock := Lock{Folder: writeFolder(t, map[string]string{"lock.go": panickingLock}), Race: "crash-before-expire", Offline: true}
 	built, err := lock.build(t.Context(), root)
 	require.NoError(t, err)

@@ -92,7 +92,7 @@ func concludeWithFaults(t *testing.T, lock string) Conclusion {
 }
 
 func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for lease, sentence := range map[string]string{
 		"3s":             "The lease is always 3s, whatever the TTL.",
 		"5m":             "The lease is always 300s, whatever the TTL.",
@@ -114,7 +114,7 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 			require.Equal(t, "3", c.Solution(c.Violations[0]))
 
 			triesWatchdog := lease == "5m" || lease == "margin"
-			if !testlevel.IsLong() || !triesWatchdog {
+			if !triesWatchdog {
 				return
 			}
 			c = concludeWithFaults(t, lease+"; watchdog")
@@ -127,7 +127,7 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 
 // A lost reply delays a lock that polls by one lease, however long that is.
 func TestDelayIsMeasuredInLeases(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, lease := range []string{"3s", "margin", "twice"} {
 		c := concludeWithoutRules(sessionFor(t, lease+"; waits"))
 		require.Equal(t, Delay, c.Violations[0].Consequence(), "%s\n%s", lease, c.Violations[0].Run)

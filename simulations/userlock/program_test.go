@@ -205,11 +205,7 @@ func TestProgramThatCannotBeJudged(t *testing.T) {
 	} {
 		t.Run(behaviour, func(t *testing.T) {
 			t.Parallel()
-			switch behaviour {
-			case "hang", "waits in try": // the judge waits in real time
-				testlevel.Long(t)
-			case "subscribes in vain":
-				testlevel.Long(t)
+			if behaviour == "subscribes in vain" {
 				realredis.Start(t) // skips the test if it is not installed
 			}
 			lock := programWith(t, behaviour)

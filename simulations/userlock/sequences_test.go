@@ -39,7 +39,7 @@ func TestViolationOfASequence(t *testing.T) {
 	} {
 		t.Run(lock, func(t *testing.T) {
 			if want.length > 2 {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			c := concludeBySequences(t, lock, want.length)
 			require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
@@ -64,7 +64,7 @@ func TestResentReleaseAddsNoPromiseToTheVerdictsOfTheStages(t *testing.T) {
 }
 
 func TestPromisesLimitTheSequences(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	c := concludeBySequences(t, "watchdog; renews only once", 3, judge.BoundedWait)
 	require.Equal(t, verdict.Holds, c.Verdict, "%s %v", c.Reason, c.Broken)
 	require.Equal(t, 3, c.Sequences[0].Length)

@@ -42,7 +42,7 @@ type answer struct {
 func (a answer) isWrong() bool { return a.breaks != "" || a.crash != "" || a.compiler != "" }
 
 func TestSolutions(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	var locks []userlock.Lock
 	for _, e := range All() {
 		files, err := e.Solution(root)
@@ -63,16 +63,12 @@ func TestSolutions(t *testing.T) {
 }
 
 func TestAnswers(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	all := slices.Concat(answers, otherDesigns, crashes, beginners)
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	all = slices.Concat(all, hinted, stepByStep, waiters, carried, mistimed)
-	if !testlevel.IsLong() { // a few mistakes stand for all wrong answers, because each takes a while to build
-		all = slices.DeleteFunc(all, answer.isWrong)
-	}
-	all = append(all, mistaken...)
+	all = slices.Concat(all, hinted, stepByStep, waiters, carried, mistimed, mistaken)
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {

@@ -82,7 +82,7 @@ func TestCarryLeavesNoOldTodoAndNoUnusedScript(t *testing.T) {
 
 // After an interruption at any step, the next call completes the copy, unless the reader has changed any file meanwhile.
 func TestCarryAfterAnInterruption(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, own := range []userlock.Files{ownLock, {"helper.go": ownLock["helper.go"]}} {
 		root, from, to, solved := beforeCarry(t, own)
 		all, err := from.carrySteps(root, solved, to)

@@ -39,7 +39,7 @@ func (c checkout) keepsItsKeyInRedis() error {
 }
 
 func TestPaymentAnswersThatFailOnlyWithTime(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid and %d debited", "41", 60, 120, 60)
 	for name, c := range map[string]struct {
 		answer          func(checkout) error

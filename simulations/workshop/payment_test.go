@@ -247,7 +247,7 @@ func TestPaymentAnswers(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if c.failsIn != "same-order" { // the first situation, and the quickest
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			failsIn, damage := checkPayment(t, c.answer)
 			require.Equal(t, c.failsIn, failsIn, damage)

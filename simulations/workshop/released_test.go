@@ -93,7 +93,7 @@ func (l *Lock) keys() []string { return nil }
 
 // A reader can keep a lock.go that was written for an earlier version of the lab.
 func TestReleasedLocksCompileWithTheGivenFiles(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	overlay := struct{ Replace map[string]string }{map[string]string{}}
 	build := []string{"build", "-overlay", filepath.Join(t.TempDir(), "overlay.json")}
 	for _, e := range Exercises() {
@@ -120,7 +120,7 @@ func TestReleasedLocksCompileWithTheGivenFiles(t *testing.T) {
 
 // Exercise 5 began with a longer lock, whose answers still pass.
 func TestAnswersOfTheFirstRelease(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	answer, err := readFiles("testdata/released_exercise5", func(string) bool { return true })
 	require.NoError(t, err)
 	e := Exercises()[4]

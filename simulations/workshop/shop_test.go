@@ -58,11 +58,8 @@ func (a handlerAnswer) find(t *testing.T) Exercise {
 }
 
 func TestShopAnswers(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	all := slices.Concat(crashingHandlers, correctHandlers, wrongHandlers)
-	if !testlevel.IsLong() { // one wrong answer stands for all
-		all = slices.Concat(correctHandlers, wrongHandlers[:1])
-	}
 	var locks []userlock.Lock
 	for _, a := range all {
 		locks = append(locks, a.find(t).Lock(Request{Files: a.files(t)}))

@@ -202,7 +202,7 @@ func TestWaitersOfAKilledProcessEnd(t *testing.T) {
 
 // A new version of Go may extend sync. Every exported name and method must exist here, with the same type.
 func TestExportsEverythingThatSyncExports(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	compiled, err := exec.Command("go", "list", "-export", "-deps", "-f", "{{.ImportPath}} {{.Export}}", "sync", "redislocklab/simulations/bubble/sync").Output()
 	require.NoError(t, err)
 	files := strings.Fields(string(compiled))

@@ -149,7 +149,7 @@ func TestHiddenGoroutineOfALateRunIsFound(t *testing.T) {
 }
 
 func TestWaitingForAGoroutineBreaksNoAssertion(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	const lease = 500 * time.Millisecond
 	type assertion func(client *redis.Client, took time.Duration) bool
 	exists := func(c *redis.Client, _ time.Duration) bool { return c.Exists(context.Background(), "key").Val() == 1 }
@@ -191,7 +191,7 @@ func TestWaitingForAGoroutineBreaksNoAssertion(t *testing.T) {
 }
 
 func TestEffectOfAGoroutineIsNotBlamedOnTheWaiting(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, work := range map[string]func(ctx context.Context, client *redis.Client, damaged *atomic.Bool){
 		"before a step": func(ctx context.Context, _ *redis.Client, damaged *atomic.Bool) {
 			damaged.Store(true)

@@ -70,7 +70,7 @@ func TestLateEffectHappensAtAnyStepAndSurvivesACrash(t *testing.T) {
 }
 
 func TestProcessCanWaitForALateEffect(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, wait := range map[string]func(context.Context, chan struct{}){
 		"blocks": func(_ context.Context, row chan struct{}) { <-row },
 		"polls": func(ctx context.Context, row chan struct{}) {
@@ -111,7 +111,7 @@ func TestPauseBeforeACallCanOutlastItsDeadline(t *testing.T) {
 
 // The deadline is half of the lease. Whatever writes, the process can be paused after the check of its context.
 func TestDeadlineFencesNoWrite(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, write := range map[string]func(context.Context, *redis.Client, func() error){
 		"Call": func(ctx context.Context, _ *redis.Client, effect func() error) { _ = Call(ctx, "sell", effect, nil) },
 		"command": func(ctx context.Context, client *redis.Client, effect func() error) {

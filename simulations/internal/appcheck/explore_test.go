@@ -52,7 +52,7 @@ func orders(left []int, last, preemptions int) (all []string) {
 
 // The processes look alike, and their steps change nothing that the explorer can see.
 func TestEveryInterleavingIsTriedOnce(t *testing.T) {
-	for seed := range testlevel.Choose[uint64](4, 12, 12) {
+	for seed := range testlevel.Choose[uint64](4, 12) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		lengths := make([]int, 2+seed%3)
 		for i := range lengths {
@@ -103,7 +103,7 @@ func TestGoroutinesOfOneProcessInterleave(t *testing.T) {
 }
 
 func TestTimelineHasKeysValuesAndLines(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	text := timeline(explore(t, lastTicket(2, withStage5(sell)), within(1, 0)))
 	for _, row := range []string{
 		`0s  A lock.lua lock:\{ticket\} -> acquired +handlers_test.go:\d+`,

@@ -64,7 +64,7 @@ func TestCrashSkipsDeferredUnlock(t *testing.T) {
 
 // No fault breaks a correct handler, and none leaves a goroutine of the lock behind.
 func TestCorrectHandlerSurvivesEveryFault(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	e := newExploration(t, lastTicket(2, withToken(true)), within(0, DefaultBounds().Kinds), facts{})
 	require.NoError(t, e.search())
 	require.Nil(t, e.simplest)

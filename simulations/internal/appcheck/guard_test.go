@@ -82,7 +82,7 @@ func TestRefusals(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "a mutex" && name != "a socket" && name != "HTTP" {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			_, err := Explore(t, c.program, within(0, 0))
 			require.Error(t, err)
@@ -92,14 +92,14 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestChannelFromOutside(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	_, err := Explore(t, processes(func(context.Context, *redis.Client) { <-never }), DefaultBounds())
 	require.ErrorContains(t, err, "not simulated")
 }
 
 // After an expiry, the ticker and the stop of this watchdog are both ready.
 func TestSelectAfterAnExpiry(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	watched := func(ctx context.Context, client *redis.Client) {
 		client.Set(ctx, "key", "", ttl)
 		stop := make(chan struct{})
@@ -130,7 +130,7 @@ func TestSelectAfterAnExpiry(t *testing.T) {
 var never = make(chan struct{})
 
 func TestClientOfAnotherProcess(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, send := range map[string]function{
 		"with the context":    func(ctx context.Context, c *redis.Client) { c.Incr(ctx, "n") },
 		"without the context": func(_ context.Context, c *redis.Client) { c.Incr(context.Background(), "n") },
@@ -172,7 +172,7 @@ func TestClientOfAnotherProcess(t *testing.T) {
 }
 
 func TestSharedClientHidesNoBug(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	increments := func(after time.Duration) function {
 		return func(ctx context.Context, client *redis.Client) {
 			time.Sleep(after)

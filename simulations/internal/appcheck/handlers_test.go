@@ -169,7 +169,7 @@ func TestHandlers(t *testing.T) {
 		for i, bounds := range []Bounds{within(0, 0), within(1, 0), within(0, faults.KindFailover)} {
 			t.Run(h.name+"/"+bounds.String(), func(t *testing.T) {
 				if h.name != "stage 3" {
-					testlevel.Normal(t)
+					testlevel.Long(t)
 				}
 				result := explore(t, lastTicket(2, h.buy), bounds)
 				require.Equal(t, h.fails[i], result.Failure != "", timeline(result))

@@ -27,7 +27,7 @@ func pausedHolder(lease time.Duration, other function, isBad func(waited time.Du
 }
 
 func TestPauseEndsAtEachWakeUpThatChangesSomething(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, c := range map[string]struct {
 		step  func(ctx context.Context, client *redis.Client, round int)
 		polls bool
@@ -51,7 +51,7 @@ func TestPauseEndsAtEachWakeUpThatChangesSomething(t *testing.T) {
 }
 
 func TestTTLCanEndAfterPolls(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	const lease, polls = 500 * time.Millisecond, 5
 	for name, c := range map[string]struct {
 		then        function
@@ -102,7 +102,7 @@ func TestLengthOfAPauseUntilAWakeUp(t *testing.T) {
 }
 
 func TestOthersActWhileAProcessIsPausedUntilATTLEnds(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, rounds := range []int{1, 3} {
 		program := func(run *Run) {
 			var seen int64
@@ -120,7 +120,7 @@ func TestOthersActWhileAProcessIsPausedUntilATTLEnds(t *testing.T) {
 }
 
 func TestPollsDuringALongPauseReachNoLimitOfTheRun(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	bounds := within(1, 0)
 	bounds.Preemptions = 1
 	result := explore(t, func(run *Run) {
@@ -162,7 +162,7 @@ func TestPauseCanHaveItsWholeLength(t *testing.T) {
 
 // After a whole pause, both the ticker and the timeout of a waiter are ready.
 func TestSelectAfterAWholePause(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	bounds := pausesUpTo(time.Second)
 	bounds.WholePause = true
 	result := explore(t, lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {

@@ -158,7 +158,7 @@ func TestGoroutinesThatBeginAlike(t *testing.T) {
 
 // A counter stands for a race between goroutines whose second outcome almost never happens.
 func TestRareRunIsNotReliedOn(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	program := func(rareRun int) Program {
 		runs := 0
 		return func(run *Run) {
@@ -194,7 +194,7 @@ func TestOldestBlockedWorkerIsServed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "BLPOP" {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			winners := map[int]bool{}
 			result := explore(t, func(run *Run) {
@@ -231,7 +231,7 @@ func TestOldestBlockedWorkerIsServed(t *testing.T) {
 }
 
 func TestOrderOfAMap(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	keys := map[string]bool{"a": true, "b": true}
 	lockAll := func(order func() []string) function {
 		return func(ctx context.Context, client *redis.Client) {

@@ -34,7 +34,7 @@ func lateBuyer(before func(context.Context)) Program {
 }
 
 func TestPauseLastsUntilAnotherProcessWakesUp(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, c := range []struct {
 		sleeps          int
 		sleep, maxPause time.Duration
@@ -68,7 +68,7 @@ func TestPauseLastsUntilAnotherProcessWakesUp(t *testing.T) {
 
 // The second buyer must start late, and then the lease of the first one must end.
 func TestRenewalBeforeTheWriteIsNotEnough(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	program := lastTicket(2, func(ctx context.Context, client *redis.Client, db *database) {
 		if !client.SetNX(ctx, "lock", processOf(ctx).Name, ttl).Val() || db.read(ctx) == 0 {
 			return
@@ -145,7 +145,7 @@ func TestCommandWithEndedContextMayBeSentOrNot(t *testing.T) {
 }
 
 func TestMessageBeforeSubscribeIsMissed(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	program := func(stepsBefore int, pattern, checkAgain bool) Program {
 		return func(run *Run) {
 			processes(func(ctx context.Context, client *redis.Client) {
@@ -180,7 +180,7 @@ func TestMessageBeforeSubscribeIsMissed(t *testing.T) {
 }
 
 func TestOnlyTouchedKeysCostRuns(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	withKeys := func(n int, program Program) Program {
 		return func(run *Run) {
 			for i := range n {

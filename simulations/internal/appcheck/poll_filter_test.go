@@ -35,7 +35,7 @@ func sellsAfterPolls(polls int, work time.Duration, unlocked func(poll int, err 
 }
 
 func TestMorePollsAddNoRuns(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	never := func(int, error) bool { return false }
 	runs := func(polls time.Duration, inPause bool) int {
 		bounds, work := within(0, faults.KindLostRequest), polls*pollDelay+pollDelay/2
@@ -103,7 +103,7 @@ func TestPeriodicWorkMeetsInEveryOrder(t *testing.T) {
 
 // The waiter reads the stock before each attempt, and no pause lasts until its next poll.
 func TestPauseCanEndBetweenTheCommandsOfAPoll(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	result := explore(t, func(run *Run) {
 		run.Redis().MSet(context.Background(), "stock", 1, "lock", "A")
 		processes(func(ctx context.Context, client *redis.Client) {

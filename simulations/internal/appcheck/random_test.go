@@ -90,7 +90,7 @@ func TestRandomFailureIsSimplified(t *testing.T) {
 }
 
 func TestSampleFindsTheBugsOfTheHandlers(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, h := range handlers {
 		t.Run(h.name, func(t *testing.T) {
 			d := 100 * time.Millisecond
@@ -120,7 +120,7 @@ func TestSampleRefusesDataThatOutlivesARun(t *testing.T) {
 
 // The bug needs seven preemptions, and the search does not get beyond two.
 func TestLongSearchFindsABugAtRandom(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	program := func(run *Run) {
 		var order []*process
 		work := func(ctx context.Context, _ *redis.Client) {
@@ -148,7 +148,7 @@ func TestLongSearchFindsABugAtRandom(t *testing.T) {
 }
 
 func TestRandomRunsLeaveTheSearchAlone(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	program, bounds := processes(takesSteps(100), takesSteps(100)), DefaultBounds()
 	bounds.MaxSteps = 2 * randomRunsAfter
 	without, err := Explore(t, program, bounds)

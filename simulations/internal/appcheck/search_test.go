@@ -23,7 +23,7 @@ func takesSteps(n int) function {
 }
 
 func TestBugWithoutPreemptionIsFoundEarly(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	bounds := DefaultBounds()
 	bounds.MaxSteps = 3000
 	result := explore(t, func(run *Run) {
@@ -46,7 +46,7 @@ func TestBugWithoutPreemptionIsFoundEarly(t *testing.T) {
 
 // When an exploration says that it has tried every run with n preemptions, it has done just what the limit n does.
 func TestPreemptionsRiseStepByStep(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	polls := func(ctx context.Context, client *redis.Client) {
 		for range 3 {
 			client.Get(ctx, "key")
@@ -100,7 +100,7 @@ func TestSimplestFailureMayHaveMorePreemptions(t *testing.T) {
 }
 
 func TestWorkLimitAfterTwoPreemptions(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	const steps = 8 // of each run
 	program := processes(takesSteps(steps/2), takesSteps(steps/2))
 	runsWithTwo := len(orders([]int{steps / 2, steps / 2}, -1, 2))
@@ -140,7 +140,7 @@ func TestOnlyRequiredRunsExceedEnoughSteps(t *testing.T) {
 }
 
 func TestOnlyPausesUntilATTLEndsExceedEnoughSteps(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	leases := func(ctx context.Context, client *redis.Client) {
 		client.SetNX(ctx, "lock", 1, ttl)
 		time.Sleep(time.Millisecond)

@@ -91,7 +91,7 @@ func TestTransactionsOfDatabaseSQL(t *testing.T) {
 		for _, timeout := range []time.Duration{0, ttl / 2} {
 			t.Run(name+"/"+timeout.String(), func(t *testing.T) {
 				if name != "Step" || timeout == 0 {
-					testlevel.Normal(t)
+					testlevel.Long(t)
 				}
 				bounds := within(1, faults.KindCrash)
 				bounds.Preemptions = 0
@@ -114,7 +114,7 @@ func TestTransactionsOfDatabaseSQL(t *testing.T) {
 func TestDriverThatIgnoresItsContext(t *testing.T) {
 	stopsClock := !slices.Contains(build.Default.ReleaseTags, "go1.27")
 	if stopsClock {
-		testlevel.Normal(t) // it takes real time to notice that the clock has stopped
+		testlevel.Long(t) // it takes real time to notice that the clock has stopped
 	}
 	sleeps := fakeSQL{exec: func(context.Context, string) error {
 		time.Sleep(time.Second)

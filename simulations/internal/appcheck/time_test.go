@@ -23,20 +23,20 @@ func polling(delay time.Duration, work handler) handler {
 }
 
 func TestSlowWorkNeedsAWatchdog(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	require.NotEmpty(t, explore(t, lastTicket(2, polling(time.Second, sellSlowly)), within(0, 0)).Failure)
 	require.NotEmpty(t, explore(t, lastTicket(2, withStage3(sellSlowly)), within(1, 0)).Failure)
 	require.Empty(t, explore(t, lastTicket(2, withStage5(sellSlowly)), within(0, 0)).Failure)
 }
 
 func TestLoopWithoutASleep(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	require.Empty(t, explore(t, lastTicket(2, polling(0, sell)), within(0, 0)).Failure)
 }
 
 // Without the rule for polls, 20 rounds of two waiters would need a million runs.
 func TestPreemptionsLimitProcessesThatPoll(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	bounds := within(0, 0)
 	bounds.Preemptions = 0
 	work := func(context.Context, *redis.Client, *database) { time.Sleep(2050 * time.Millisecond) }
@@ -44,7 +44,7 @@ func TestPreemptionsLimitProcessesThatPoll(t *testing.T) {
 }
 
 func TestAnyTTLCanEnd(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, other := range []time.Duration{time.Second, ttl, 24 * time.Hour} {
 		result := explore(t, func(run *Run) {
 			run.Redis().Set(context.Background(), "cache", "", other)
@@ -94,12 +94,8 @@ func TestProcessThatDoesNotEnd(t *testing.T) {
 
 // Wherever the next holder sleeps, the previous one can stay paused meanwhile.
 func TestSleepsHideNoExpiry(t *testing.T) {
-	testlevel.Normal(t)
-	locks := []func(handler) handler{withStage3}
-	if testlevel.IsLong() {
-		locks = append(locks, withStage5)
-	}
-	for _, lock := range locks {
+	testlevel.Long(t)
+	for _, lock := range []func(handler) handler{withStage3, withStage5} {
 		for sleeps := range 8 {
 			sleep := func(place int) { time.Sleep(time.Duration(sleeps>>place&1) * time.Millisecond) }
 			buy := lock(func(ctx context.Context, _ *redis.Client, db *database) {
@@ -120,7 +116,7 @@ func TestSleepsHideNoExpiry(t *testing.T) {
 }
 
 func TestFastPollEndsBeforeTheTimeLimit(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	result := explore(t, processes(func(ctx context.Context, _ *redis.Client) {
 		for {
 			Step(ctx, "look")
@@ -131,7 +127,7 @@ func TestFastPollEndsBeforeTheTimeLimit(t *testing.T) {
 }
 
 func TestRetryTogetherWithItsDeadline(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	wait := func(ctx context.Context, client *redis.Client) {
 		limited, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()

@@ -15,7 +15,7 @@ var update = flag.Bool("update", false, "write the golden files in testdata inst
 
 // Require requires that a text is that of testdata/NAME.golden. After an intended change, this rewrites the files:
 //
-//	go test ./simulations/lab -run TestName -update
+//	go test -tags long ./simulations/lab -run TestName -update
 func Require(t *testing.T, name, text string) {
 	t.Helper()
 	RequireFile(t, filepath.Join("testdata", name+".golden"), text)
@@ -28,7 +28,9 @@ func RequireFile(t *testing.T, file, text string) {
 		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o755))
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 	}
+	test, _, _ := strings.Cut(t.Name(), "/")
+	command := "go test -tags long -run " + test + " -update"
 	want, err := os.ReadFile(file)
-	require.NoError(t, err, "go test -update writes it")
-	require.Equal(t, strings.ReplaceAll(string(want), "\r\n", "\n"), text, "%s: go test -update accepts the change", file)
+	require.NoError(t, err, "%s writes it", command)
+	require.Equal(t, strings.ReplaceAll(string(want), "\r\n", "\n"), text, "%s: %s accepts the change", file, command)
 }

@@ -21,7 +21,7 @@ var mistakes = []struct{ file, right, wrong, test string }{
 }
 
 func TestMistakesAreFound(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	output := runWithMistakes(t)
 	for _, m := range mistakes {
 		require.Regexp(t, `--- FAIL: `+m.test+` .*\n.*a run fails`, output)

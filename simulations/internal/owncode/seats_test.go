@@ -60,14 +60,14 @@ func (s seats) test(t *testing.T, want string) string {
 }
 
 func TestSeatsStarterAndFake(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	files := readSeats(t, "starter", "starter")
 	files["database_test.go"] = readFile(t, "testdata/database_test.go")
 	require.Contains(t, files.test(t, "SKIP"), "--- PASS: TestFake")
 }
 
 func TestSeatsFailBeforeTheFixAndPassAfterIt(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	readSeats(t, "answer", "answer").test(t, "PASS")
 	failure := readSeats(t, "starter", "answer").test(t, "FAIL")
 

@@ -48,7 +48,7 @@ func TestRacesWithFewerMethods(t *testing.T) {
 // real time they never do, so no verdict may depend on their order. Subject.Lease stretches all times of a race, but not
 // the TTL that the lock gets.
 func TestNoVerdictRestsOnATie(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for _, shift := range []time.Duration{-time.Millisecond, time.Millisecond} {
 		for _, subject := range beyond.Columns() {
 			subject.Lease = func(ttl time.Duration) time.Duration { return ttl + shift }

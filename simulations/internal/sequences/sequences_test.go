@@ -81,7 +81,7 @@ func TestEachClassOfBugIsFoundAndRepeated(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			subject, bounds := subjectWith(want.traits...), smallestFor(want.steps)
 			if bounds.Length > 2 {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			found := sequences.Explore(t, subject, bounds, func(soFar sequences.Result) bool { return soFar.Verdict != verdict.Broken })
 			found.Require(t, verdict.Broken, want.promise)
@@ -115,7 +115,7 @@ func TestCorrectLocksAreNotAccused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "single use" {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			bounds := sequences.DefaultBounds()
 			if !*whole {
@@ -193,7 +193,7 @@ func TestARetryMustGetAWholeLease(t *testing.T) {
 }
 
 func TestTheWorstViolationIsReported(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	subject := subjectWith(watchdog, stopsAfterRelease, periodOfFirstTTL)
 	bounds := sequences.Bounds{Length: 2, Faults: 1, OneObject: true}
 	sequences.Explore(t, subject, bounds, nil).Require(t, verdict.Broken, judge.NoOrphan)
@@ -202,7 +202,7 @@ func TestTheWorstViolationIsReported(t *testing.T) {
 }
 
 func TestOnlyTheCheckedPromisesCount(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for promise, want := range map[judge.Invariant]verdict.Verdict{
 		judge.Told: verdict.Broken, judge.Exclusion: verdict.Broken, judge.OwnerOnly: verdict.Holds, judge.NoOrphan: verdict.Holds,
 	} {

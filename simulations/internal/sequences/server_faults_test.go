@@ -198,7 +198,7 @@ func TestBugsThatAResendOrAnErrorReplyShows(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			subject, bounds := want.lock.subject(), smallestFor(want.steps)
 			if bounds.Length > 2 {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			found := sequences.Explore(t, subject, bounds, func(soFar sequences.Result) bool { return soFar.Verdict != verdict.Broken })
 			found.Require(t, verdict.Broken, want.promise)
@@ -225,7 +225,7 @@ func TestADelayDoesNotHideThatALockCannotWork(t *testing.T) {
 }
 
 func TestLocksThatRecoverAreNotAccused(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	for name, lock := range map[string]scriptedLock{
 		"reloads and retries":        {acquire: reloads, release: reloads, renew: reloads, renews: true, tells: true, retries: true},
 		"reloads for the next call":  {acquire: reloadsOnly, release: reloadsOnly, renew: reloadsOnly, renews: true},

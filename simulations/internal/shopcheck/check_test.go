@@ -29,7 +29,7 @@ func TestTable(t *testing.T) {
 		for i, s := range Situations() {
 			t.Run(h.Name+"/"+s.Name, func(t *testing.T) {
 				if h.Name != "stage3" && h.Name != "script" {
-					testlevel.Normal(t)
+					testlevel.Long(t)
 				}
 				result, mark, err := ExploreCell(t, h, s)
 				require.NoError(t, err)

@@ -120,7 +120,7 @@ func withLease(ttl time.Duration, unlock unlocking, job Job) Job {
 }
 
 func TestShortRunKeepsEveryStartOfAReport(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	e, _ := ExerciseIn("simulations/shop/exercise16")
 	for name, job := range map[string]Job{
 		"slow":       withLease(10*time.Second, unlocks, unlessDone(inOrder(sendReport, markDone))),
@@ -166,7 +166,7 @@ func TestJobAnswers(t *testing.T) {
 	} {
 		t.Run(answer.name, func(t *testing.T) {
 			if answer.name != "has no lock" {
-				testlevel.Normal(t)
+				testlevel.Long(t)
 			}
 			h, err := e.Handler(func(int) any { return answer.job })
 			require.NoError(t, err)

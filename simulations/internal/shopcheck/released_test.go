@@ -24,7 +24,7 @@ import (
 // Two fixes have added steps: "update" asks for the buyer's ticket after a rejected decrement, and in four runs of
 // "waiter", Lock asks again after a late reply.
 func TestReleasedSchedulesReplayTheSameRun(t *testing.T) {
-	testlevel.Normal(t)
+	testlevel.Long(t)
 	text, err := os.ReadFile("testdata/released_runs.txt")
 	require.NoError(t, err)
 	programs := releasedPrograms()
