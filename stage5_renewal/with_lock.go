@@ -97,7 +97,8 @@ func (lease *leaseInfo) noteReply(retryIn time.Duration, err error) {
 	if err != nil {
 		lease.busyUntil.Store(nil)
 	} else if retryIn > 0 {
-		lease.busyUntil.Store(new(time.Now().Add(retryIn)))
+		until := time.Now().Add(retryIn)
+		lease.busyUntil.Store(&until)
 	}
 }
 
