@@ -18,7 +18,7 @@ endif
 # make room packs the modules into this folder, for computers without a network.
 MODULES := .build/modules
 ifneq ($(wildcard $(MODULES)),)
-export GOPROXY := file://$(shell pwd | sed -f simulations/locklab/url.sed)/$(MODULES),$(shell go env GOPROXY)
+export GOPROXY := file://$(shell pwd | sed -f simulations/locklab/url.sed)/$(MODULES),$(shell GOTOOLCHAIN=local go env GOPROXY 2> /dev/null)
 endif
 
 # $(call setting-of,NAME,name) returns a variable that make reads itself. It can also be typed in lower case.
@@ -50,7 +50,7 @@ build-lab = sh simulations/locklab/build.sh $(LAB)
 run-lab = $(LAB) --make $(call shell-quote,$@) $(call shell-quote,$(MAKECMDGOALS)) $(strip $(typed-variables))
 
 lab-targets := next shop payment job progress race matrix beyond report explore replay play judge docs growth
-.PHONY: $(lab-targets) lab help help-more test test-stages
+.PHONY: $(lab-targets) lab has-go help help-more test test-stages
 
 $(lab-targets): lab ; @$(run-lab)
 stage%:         lab ; @$(run-lab)
@@ -72,6 +72,9 @@ $(foreach a-verb,exercise hint watch compare reset,$(addprefix $(a-verb),1 2 3 4
 lab:
 	@$(build-lab)
 
+has-go:
+	@sh simulations/locklab/check-go.sh
+
 in-chinese = $(filter zh% zH% Zh% ZH%,$(call setting-of,LAB_LANG,lab_lang))
 
 help help-more:
@@ -79,13 +82,13 @@ help help-more:
 
 # Exercises are left out, because a reader's solution may not compile yet.
 PACKAGES = $(shell go list -e ./... | grep -v /exercise)
-test:
+test: has-go
 	@echo '$(if $(in-chinese),正在运行快速测试，编译完成后大约需要一分钟……,Running the quick tests. They take about a minute after the first build ...)'
 	@$(COMPILE) -test $(PACKAGES)
 	@go test -short -vet=off $(PACKAGES)
 
 course-packages = $(wildcard ./stage[1-5]_*) ./simulations
-test-stages:
+test-stages: has-go
 	@echo '$(if $(in-chinese),正在测试五个阶段和故障场景……,Testing the five stages and the races ...)'
 	@$(COMPILE) -test $(course-packages)
 	@go test -vet=off $(course-packages)

@@ -4,6 +4,8 @@
 .PHONY: check-new-client check-docs check-race check-tests check-peers check-peers-code check-peers-tests
 .PHONY: check-postgres check-postgres-code check-postgres-tests
 
+bench-explore room test-redis soak: has-go
+
 # These two folders are modules of their own, because they need more dependencies.
 peers-module := simulations/peers
 postgres-module := simulations/shop/postgres
@@ -83,7 +85,7 @@ check-postgres-tests:
 #   check-api         compares the exported API with the last release; .ci/check-api has the details
 #   check-systems     runs go vet for Windows and macOS, on all three modules and their tests
 #   check-new-client  runs the tests of the shop and of locktest with a newer go-redis
-#   check-code        runs gofmt, go vet, staticcheck and go mod tidy -diff
+#   check-code        runs gofmt, go vet, staticcheck and go mod tidy -diff, and builds the stages as Go 1.24 code
 #   check-docs        checks every starter and answer of the exercises, and the generated documents
 #   check-race        runs the quick tests of concurrent packages with the race detector
 #   check-tests       runs the long level, except realredis; SLOW_FLAGS=-v passes more flags to go test
@@ -91,14 +93,16 @@ check-postgres-tests:
 #   check-peers       runs the checks and tests of the module simulations/peers
 #   check-postgres    runs the checks and tests of the module simulations/shop/postgres
 
-check: check-api check-systems check-new-client check-lab test-redis check-peers check-postgres
+check: has-go check-api check-systems check-new-client check-lab test-redis check-peers check-postgres
 check-lab: check-code check-docs check-race check-tests
 check-peers: check-peers-code check-peers-tests
 check-postgres: check-postgres-code check-postgres-tests
 
+# Readers copy the stages into their own projects, which may be as old as our go-redis allows.
 check-code:
 	@echo 'gofmt'; ! gofmt -l . 2> /dev/null | grep -v /exercise
 	@.ci/lint .
+	go build -gcflags=-lang=go1.24 $(wildcard ./stage[1-5]_*)
 
 check-peers-code:
 	@.ci/lint $(peers-module)

@@ -29,12 +29,14 @@ is_current() {
 }
 
 if [ ! -e "$program" ]; then
-	echo "$first" >&2
+	reason=$first
 elif is_current; then
 	exit 0
 else
-	echo "$again" >&2
+	reason=$again
 fi
+sh simulations/locklab/check-go.sh || exit 1
+echo "$reason" >&2
 
 # The program gets the time at which the build began, so that a file that is saved meanwhile counts as changed.
 mkdir -p .build && touch .build/started &&

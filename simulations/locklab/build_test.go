@@ -52,7 +52,7 @@ func checkBuilds(t *testing.T, path string) {
 		"stage1/exercise/lock.go":     {},
 		"simulations/locklab/main.go": {Data: []byte("package main\nfunc main() {}\n")},
 	}
-	for _, name := range []string{"build.sh", "compile.sh"} {
+	for _, name := range []string{"build.sh", "check-go.sh", "compile.sh"} {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 		files["simulations/locklab/"+name] = &fstest.MapFile{Data: text}
