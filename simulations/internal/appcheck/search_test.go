@@ -215,6 +215,24 @@ func TestSmallSearchDoesNotPassByLuck(t *testing.T) {
 	}
 }
 
+func TestSmallSearchIsRepeatedWhateverTheMachinesSpeed(t *testing.T) {
+	searches := func(steps int, stall time.Duration) (n int) {
+		bounds := DefaultBounds()
+		bounds.RepeatsSmallSearch = true
+		_, err := ExploreObserved(t, processes(takesSteps(steps)), bounds, func(Result) { // each search has one run
+			if n++; n == 1 {
+				time.Sleep(stall)
+			}
+		})
+		require.NoError(t, err)
+		return n
+	}
+	require.Equal(t, smallSearches, searches(1, time.Second))
+
+	testlevel.Long(t)
+	require.InDelta(t, 15, searches(smallSearchSteps/15, 0), 2, "long runs are repeated less often")
+}
+
 // Only the last of A's three GETs is followed by a subscription, so only that one is worth a run that stops after it.
 func TestProcessStopsOnlyBeforeASubscriptionThatComes(t *testing.T) {
 	var stops []string
@@ -256,6 +274,7 @@ func TestSubscriptionThatDependsOnLaterSteps(t *testing.T) {
 // A process that is held back cannot poll, so the polls of the others do not overtake it. If they counted
 // as preemptions, a run at the limit would have no step left.
 func TestPollOvertakesNoProcessThatCannotRun(t *testing.T) {
+	testlevel.Long(t)
 	polls := func(ctx context.Context, client *redis.Client) {
 		client.SetNX(ctx, "lock", 1, 5500*time.Millisecond)
 		for range 5 {
