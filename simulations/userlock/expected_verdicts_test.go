@@ -29,7 +29,7 @@ var expectedVerdicts = []struct {
 	conflict         trace.ConflictKind // for Broken: of the last event of the worst violation; "": any
 	shows            string             // for Broken: a part of the timeline
 
-	short bool // judge the lock at every level, and not only at the long one
+	short bool // judge the lock at the quick level, too
 }{
 	{folder: "lua", faults: 1, length: 2, verdict: verdict.Holds, short: true},
 	{folder: "lua", faults: 1, length: 4, verdict: verdict.Holds},

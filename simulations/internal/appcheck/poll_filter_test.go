@@ -67,12 +67,15 @@ func TestFirstPollsAndLastPollKeepTheirChoices(t *testing.T) {
 		"the polls end in a pause":                      {sellsAfterPolls(polls, 0, givesUp), pausesUpTo(time.Second)},
 		"they end after the longest pause and the work": {sellsAfterPolls(polls, 5*pollDelay/2, givesUp), pausesUpTo(5 * pollDelay)},
 	} {
-		require.NotEmpty(t, explore(t, c.program, c.bounds).Failure, name)
+		if testlevel.IsLong() || name == "a fault at the last poll" {
+			require.NotEmpty(t, explore(t, c.program, c.bounds).Failure, name)
+		}
 	}
 }
 
 // The replies repeat, but the processes first meet in a late round.
 func TestPeriodicWorkMeetsInEveryOrder(t *testing.T) {
+	testlevel.Long(t)
 	for name, step := range map[string]function{
 		"read": func(ctx context.Context, c *redis.Client) { c.Get(ctx, "enabled") },
 		"write": func(ctx context.Context, c *redis.Client) {

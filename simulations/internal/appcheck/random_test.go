@@ -70,7 +70,7 @@ func TestRandomFailureIsSimplified(t *testing.T) {
 		{"no lock", sell, 0},
 		{"an expired lease", withStage3(sell), 1},
 	} {
-		for noise := range 8 { // this gives each test other random runs
+		for noise := range testlevel.Choose(1, 8) { // this gives each test other random runs
 			bounds := within(3, LostRequest)
 			bounds.Faults, bounds.Preemptions = 3, Unlimited
 			program := lastTicket(3, func(ctx context.Context, client *redis.Client, db *database) {

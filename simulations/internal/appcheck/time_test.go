@@ -85,6 +85,9 @@ func TestProcessThatDoesNotEnd(t *testing.T) {
 			}
 		},
 	} {
+		if name != "channel" && name != "polls" && !testlevel.IsLong() {
+			continue
+		}
 		bounds := within(0, 0)
 		bounds.TimeLimit = 25 * time.Second
 		result := explore(t, processes(f), bounds)

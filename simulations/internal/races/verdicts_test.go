@@ -29,7 +29,7 @@ import (
 
 // A lock that offers fewer methods has fewer promises to keep, and keeps those, on one server and on three.
 func TestRacesWithFewerMethods(t *testing.T) {
-	for _, lock := range beyond.Columns()[2:] {
+	for _, lock := range testlevel.Choose(simulations.Stages()[4:], beyond.Columns()[2:]) {
 		for _, offers := range []toy.Offers{{}, {Waits: true}, {Tells: true}, {Fences: true}, {Waits: true, Fences: true}, {Waits: true, Tells: true}} {
 			subject := toy.Only(lock, offers)
 			promises, runner := judge.Promises(subject), simulations.NewRunner(subject)
