@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 )
 
 // Goroutine is one goroutine of a dump.
@@ -32,14 +33,19 @@ type Frame struct {
 // String is the short form "lock.go:35".
 func (f Frame) String() string { return fmt.Sprintf("%s:%d", path.Base(f.File), f.Line) }
 
+// lastDumpSize lets Dump start with a buffer that is large enough. The runtime
+// formats every stack even if the buffer is too small, so each retry is slow.
+var lastDumpSize atomic.Int64
+
 // Dump returns the stacks of all goroutines. This stops the whole process for a moment.
 func Dump() string {
-	dump := make([]byte, 1<<16)
+	dump := make([]byte, lastDumpSize.Load()+1<<16)
 	n := runtime.Stack(dump, true)
 	for n == len(dump) {
 		dump = make([]byte, 2*len(dump))
 		n = runtime.Stack(dump, true)
 	}
+	lastDumpSize.Store(int64(n))
 	return string(dump[:n])
 }
 
