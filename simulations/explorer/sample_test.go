@@ -12,7 +12,7 @@ import (
 )
 
 func TestSampleFindsViolations(t *testing.T) {
-	for i, faults := range []int{0, 1, 0} {
+	for i, faults := range testlevel.Choose([]int{0}, []int{0, 1, 0}) {
 		bounds := Bounds{Actors: 3, Faults: faults}
 		if i == 2 {
 			bounds.Check = []judge.Invariant{judge.Exclusion}

@@ -245,7 +245,7 @@ func TestEnds(t *testing.T) {
 		{levels[1], explorer.Bounds{}, "aaatba\nu\na", Won},
 		{levels[0], explorer.Bounds{}, "aatba\nr\naatb", Left},
 	} {
-		if test.end == TooLong && !testlevel.IsLong() {
+		if (test.end == TooLong || test.end == Stuck) && !testlevel.IsLong() {
 			continue
 		}
 		g := newGame(t, 0)

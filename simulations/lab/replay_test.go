@@ -38,6 +38,8 @@ func TestSchedulesOfExplorationsReplay(t *testing.T) {
 
 func TestSchedulesOfGamesReplay(t *testing.T) {
 	requireReplays(t, newLab(t), nil, "play 2 AAAtBsA")
+
+	testlevel.Long(t)
 	requireReplays(t, newLab(t), nil, "play 1 AstBkAAA FAULTS=2")
 	won := requireReplays(t, newLab(t), nil, "play 2 AAAtBA ACTORS=3")
 	require.NotContains(t, won, "make report", "its picture would have two processes")

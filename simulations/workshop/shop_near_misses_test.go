@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/shop"
 	lua "redislocklab/stage3_lua"
 )
@@ -99,6 +100,9 @@ func TestNearMisses(t *testing.T) {
 			})
 		}},
 	} {
+		if c.situation != "retry" && !testlevel.IsLong() {
+			continue
+		}
 		e, _ := shopcheck.ExerciseIn(All()[c.exercise-1].Folder)
 		handler := shopcheck.Handler{New: func(int) shopcheck.Buy { return c.buy }}
 		s, err := e.FindSituation(c.situation)

@@ -78,6 +78,7 @@ func TestTTLCanEndAfterPolls(t *testing.T) {
 }
 
 func TestLengthOfAPauseUntilAWakeUp(t *testing.T) {
+	testlevel.Long(t)
 	for _, c := range []struct {
 		lease, sleep, maxPause time.Duration
 		tried                  bool
