@@ -3,7 +3,6 @@ package peers
 import (
 	"context"
 	"errors"
-	"math"
 	"time"
 
 	"github.com/go-redsync/redsync/v4"
@@ -62,7 +61,7 @@ func (r *Redsync) Unlock(ctx context.Context) error {
 	return err
 }
 
-// CarefulRedsync tries until the context ends, like withRedsync. Its Context ends when the validity of the lock ends.
+// CarefulRedsync has the options of withRedsync, so it tries until the context ends. Its Context ends when the validity of the lock ends.
 type CarefulRedsync struct {
 	Redsync
 	ctx  context.Context
@@ -72,9 +71,7 @@ type CarefulRedsync struct {
 // NewCarefulRedsync returns a lock with the key lock:{name}, on one or several servers.
 func NewCarefulRedsync(pools []redsyncredis.Pool, name string) *CarefulRedsync {
 	r := &CarefulRedsync{Redsync: *NewRedsync(pools, name)}
-	r.options = func(ttl time.Duration) []redsync.Option {
-		return []redsync.Option{redsync.WithExpiry(ttl), redsync.WithTries(math.MaxInt)} // the default gives up after 32
-	}
+	r.options = mutexOptions
 	return r
 }
 

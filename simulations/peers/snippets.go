@@ -1,10 +1,9 @@
 package peers
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"math/rand/v2"
+	"math"
 	"time"
 
 	"github.com/bsm/redislock"
@@ -15,40 +14,25 @@ import (
 )
 
 // simulations/docs/choosing-a-lock.md shows these functions for readers to copy, so they use nothing of the lab.
-// The tables of verdicts use the same options, except for clientOptions and DisableRetry, which they cannot apply.
-
-// errBusy means that we gave up waiting, and that Redis's last reply
-// said that the lock was held. work was not called.
-var errBusy = errors.New("the lock is busy")
+// The tables of verdicts use the same options, except for clientOptions, which the simulator cannot apply.
 
 func withRedislock(ctx context.Context, client redis.Scripter, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	cause := context.DeadlineExceeded
-	// Pass ctx, not waiting, so that the timeout cannot hide an error.
-	lock, err := redislock.Obtain(ctx, client, key, ttl, nil)
-	for errors.Is(err, redislock.ErrNotObtained) {
-		cause = errBusy
-		select {
-		case <-waiting.Done():
-			return cmp.Or(ctx.Err(), cause)
-		case <-time.After(100 * time.Millisecond):
-			lock, err = redislock.Obtain(ctx, client, key, ttl, nil)
-		}
-	}
+	lock, err := redislock.Obtain(waiting, client, key, ttl, &redislock.Options{
+		RetryStrategy: redislock.LinearBackoff(100 * time.Millisecond),
+	})
 	if err != nil {
 		return err
 	}
-	releasing := context.WithoutCancel(ctx)
-	if waiting.Err() != nil { // the lock came too late
-		return cmp.Or(lock.Release(releasing), ctx.Err(), cause)
-	}
-	defer func() { err = errors.Join(err, lock.Release(releasing)) }()
+	defer func() {
+		err = errors.Join(err, lock.Release(context.WithoutCancel(ctx)))
+	}()
 
 	// Obtain does not say when the lease expires, so ask Redis.
 	asked := time.Now()
-	left, err := lock.TTL(ctx)
+	left, err := lock.TTL(waiting)
 	if err != nil {
 		return err
 	}
@@ -61,39 +45,24 @@ func withRedislock(ctx context.Context, client redis.Scripter, key string,
 }
 
 func clientOptions(address string) *redis.Options {
-	return &redis.Options{
-		Addr: address,
-		// By default, go-redis ignores deadlines while it waits for a reply.
-		ContextTimeoutEnabled: true,
-		// Slow retries would hide "connection refused" behind a timeout.
-		DialerRetries:   1,
-		MaxRetries:      1,
-		MinRetryBackoff: -1, // no pause
+	// By default, go-redis ignores deadlines while it waits for a reply.
+	return &redis.Options{Addr: address, ContextTimeoutEnabled: true}
+}
+
+func mutexOptions(ttl time.Duration) []redsync.Option {
+	return []redsync.Option{
+		redsync.WithExpiry(ttl),
+		redsync.WithTries(math.MaxInt), // the default gives up after 32
 	}
 }
 
 func withRedsync(ctx context.Context, servers *redsync.Redsync, key string,
 	ttl, wait time.Duration, work func(context.Context) error) (err error) {
-	deadline := time.Now().Add(wait)
-	waiting, stop := context.WithDeadline(ctx, deadline)
+	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	mutex := servers.NewMutex(key, redsync.WithExpiry(ttl))
-	// LockContext would return the same error for every cause.
-	var cause error
-	for {
-		if err = mutex.TryLockContext(waiting); err == nil {
-			break
-		}
-		if errors.As(err, new(*redsync.ErrTaken)) {
-			cause = errBusy
-		} else if time.Now().Before(deadline) { // it was not cut short
-			cause = err
-		}
-		select {
-		case <-waiting.Done():
-			return cmp.Or(ctx.Err(), cause, err)
-		case <-time.After(50*time.Millisecond + rand.N(200*time.Millisecond)):
-		}
+	mutex := servers.NewMutex(key, mutexOptions(ttl)...)
+	if err := mutex.LockContext(waiting); err != nil {
+		return err
 	}
 	defer func() {
 		releasing, stop := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
@@ -109,10 +78,7 @@ func withRedsync(ctx context.Context, servers *redsync.Redsync, key string,
 
 func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 	return rueidislock.LockerOption{
-		ClientOption: rueidis.ClientOption{
-			InitAddress:  []string{address},
-			DisableRetry: true, // or a dead server blocks a call for one TTL
-		},
+		ClientOption: rueidis.ClientOption{InitAddress: []string{address}},
 		KeyValidity:  ttl,
 		KeyMajority:  1,                         // one server; the same everywhere
 		TryNextAfter: min(3*time.Second, ttl/2), // the timeout for a reply
@@ -123,31 +89,22 @@ func lockerOption(address string, ttl time.Duration) rueidislock.LockerOption {
 
 func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	key string, wait time.Duration, work func(context.Context) error) error {
+	// rueidislock ties a lock to the context that acquired it, so ctx
+	// and the timeout may cancel that context only during the wait.
+	lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
+	defer end()
 	waiting, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	cause := context.DeadlineExceeded
-	held, release, err := acquire(ctx, key, locker.TryWithContext)
-	// WithContext hides errors and can sleep forever after one. So call
-	// it for a second at a time, and use TryWithContext to get the error.
-	for err != nil {
-		cause = err
-		if errors.Is(err, rueidislock.ErrNotLocked) {
-			cause = errBusy
-		}
-		round, endRound := context.WithTimeout(waiting, time.Second)
-		held, release, err = acquire(round, key, locker.WithContext)
-		endRound()
-		if err == nil {
-			break
-		}
-		if waiting.Err() != nil || errors.Is(cause, rueidislock.ErrLockerClosed) {
-			return cmp.Or(ctx.Err(), cause)
-		}
-		held, release, err = acquire(ctx, key, locker.TryWithContext)
+	detach := context.AfterFunc(waiting, end)
+	held, release, err := locker.WithContext(lifetime, key)
+	if err == nil {
+		defer release()
 	}
-	defer release()
-	if waiting.Err() != nil { // the lock came too late
-		return cmp.Or(ctx.Err(), cause)
+	if !detach() {
+		return waiting.Err()
+	}
+	if err != nil {
+		return err
 	}
 
 	working, cancel := context.WithCancel(ctx)
@@ -157,23 +114,5 @@ func withRueidislock(ctx context.Context, locker rueidislock.Locker,
 	if held.Err() != nil { // release reports no loss
 		return errors.Join(err, rueidislock.ErrNotLocked)
 	}
-	return errors.Join(err) // never errBusy itself, even from a nested call
-}
-
-// acquire lets ctx cancel the wait, but not a lock that is already held.
-// rueidislock ties a lock to the context that acquired it.
-func acquire(ctx context.Context, key string,
-	lock func(context.Context, string) (context.Context, context.CancelFunc, error),
-) (context.Context, context.CancelFunc, error) {
-	if ctx.Err() != nil {
-		return nil, nil, ctx.Err()
-	}
-	lifetime, end := context.WithCancel(context.WithoutCancel(ctx))
-	detach := context.AfterFunc(ctx, end)
-	held, release, err := lock(lifetime, key)
-	if !detach() && err == nil {
-		release()
-		return nil, nil, ctx.Err()
-	}
-	return held, release, err
+	return err
 }

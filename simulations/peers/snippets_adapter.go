@@ -20,7 +20,7 @@ type snippet func(ctx context.Context, ttl, wait time.Duration, work func(contex
 // or until its context ends.
 type snippetLock struct {
 	run     snippet
-	once    bool            // TryLock gives up before the first pause is over
+	once    bool            // TryLock gives up before a second attempt
 	held    context.Context // that of the work
 	endWork func() error    // returns the result of the snippet; nil if no work is running
 }
@@ -36,7 +36,7 @@ func (s *snippetLock) TryLock(ctx context.Context, ttl time.Duration) (bool, err
 		wait = time.Millisecond
 	}
 	err := s.start(ctx, ttl, wait)
-	if err == errBusy || errors.Is(err, context.DeadlineExceeded) {
+	if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) || errors.Is(err, redsync.ErrFailed) {
 		return false, nil
 	}
 	return err == nil, err

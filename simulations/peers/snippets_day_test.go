@@ -7,6 +7,8 @@ import (
 	"errors"
 	"os"
 	"strconv"
+	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -22,8 +24,8 @@ import (
 const (
 	dayTTL       = 3 * time.Second
 	dayWait      = time.Second
-	longTTL      = time.Minute // a delay of one TTL outlasts every wait, and the caller's timeout
-	outage       = 4 * dayWait // longer than rueidislock's timeout for a reply
+	longTTL      = 10 * time.Second // outlasts a short outage
+	outage       = 4 * dayWait      // longer than rueidislock's timeout for a reply
 	otherProcess = "another process"
 	password     = "old" // a server without a password accepts any
 )
@@ -31,6 +33,8 @@ const (
 var (
 	errWork  = errors.New("the work has failed")
 	errPanic = errors.New("the panic has reached the caller")
+
+	errWrongPassword = errors.New("WRONGPASS") // stands for Redis's reply with this code
 )
 
 // printed is a function of snippets.go. It runs on real servers, because the embedded server has no client tracking.
@@ -41,17 +45,30 @@ type printed struct {
 	stale      error // the result of a lock that was lost
 	unanswered error // the result of a release while the first server is silent
 	renews     bool
+	failures   failures
 	bind       func(t *testing.T, servers []*realredis.Server, ttl time.Duration) withLock
 }
+
+// failures are what a function returns if it does not get the lock. The first three are its row in the page's table.
+type failures struct {
+	busy, wrongPassword, dead error
+	timedOut, cancelled       error // the wait, whatever the server does
+}
+
+var (
+	redislockFailures   = failures{redislock.ErrNotObtained, errWrongPassword, syscall.ECONNREFUSED, context.DeadlineExceeded, context.Canceled}
+	redsyncFailures     = failures{redsync.ErrFailed, redsync.ErrFailed, redsync.ErrFailed, redsync.ErrFailed, redsync.ErrFailed}
+	rueidislockFailures = failures{context.DeadlineExceeded, context.DeadlineExceeded, context.DeadlineExceeded, context.DeadlineExceeded, context.Canceled}
+)
 
 type withLock func(ctx context.Context, wait time.Duration, work func(context.Context) error) error
 
 var printedFunctions = []printed{
-	{"redislock", 1, "order", redislock.ErrLockNotHeld, os.ErrDeadlineExceeded, false, bindRedislock},
-	{"redsync", 1, "order", redsync.ErrLockAlreadyExpired, context.DeadlineExceeded, false, bindRedsync},
-	{"redsync on 3 servers", 3, "order", redsync.ErrLockAlreadyExpired, nil, false, bindRedsync},
+	{"redislock", 1, "order", redislock.ErrLockNotHeld, os.ErrDeadlineExceeded, false, redislockFailures, bindRedislock},
+	{"redsync", 1, "order", redsync.ErrLockAlreadyExpired, context.DeadlineExceeded, false, redsyncFailures, bindRedsync},
+	{"redsync on 3 servers", 3, "order", redsync.ErrLockAlreadyExpired, nil, false, redsyncFailures, bindRedsync},
 	// The page states the limit that withRueidislock returns nil after a failed release.
-	{"rueidislock", 1, "rueidislock:0:order", rueidislock.ErrNotLocked, nil, true, bindRueidislock},
+	{"rueidislock", 1, "rueidislock:0:order", rueidislock.ErrNotLocked, nil, true, rueidislockFailures, bindRueidislock},
 }
 
 func defaultOptions(address string) *redis.Options { return &redis.Options{Addr: address} }
@@ -105,11 +122,18 @@ type day struct {
 	call      withLock
 	all       []*realredis.Server
 	observers []redis.UniversalClient // of another process, one for each server
+	events    *sync.WaitGroup         // what happens during the call
 }
 
 func (d day) occupy(lease time.Duration) {
 	for _, observer := range d.observers {
 		require.NoError(d.t, observer.Set(d.t.Context(), d.key, otherProcess, lease).Err())
+	}
+}
+
+func (d day) deleteKey() {
+	for _, observer := range d.observers {
+		require.NoError(d.t, observer.Del(d.t.Context(), d.key).Err())
 	}
 }
 
@@ -157,5 +181,25 @@ func (d day) kill() {
 func (d day) restart() {
 	for _, server := range d.all {
 		server.Restart()
+	}
+}
+
+// killFor kills the servers, and restarts them in the background.
+func (d day) killFor(length time.Duration) {
+	d.kill()
+	d.events.Go(func() {
+		time.Sleep(length)
+		d.restart()
+	})
+}
+
+// stallFor pauses the servers, which then answer everything that has arrived meanwhile.
+func (d day) stallFor(length time.Duration) {
+	for _, server := range d.all {
+		server.Pause()
+		d.events.Go(func() {
+			time.Sleep(length)
+			server.Continue()
+		})
 	}
 }

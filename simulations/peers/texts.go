@@ -67,7 +67,7 @@ var goFindings = []finding{
 	{"redislock, redsync default, redsync on 1 server", "resent", i18n.Mark("A resent release finds no key, and returns an error although it worked.")},
 	{"redislock, redsync", "overrun, partition", i18n.Mark("Our functions hold without renewing: the context of the work ends before another process can acquire the lock. The work is cancelled, so dead-connection, which demands renewal, breaks.")},
 	{i18n.Mark("redsync on 3 servers"), "failover", i18n.Mark("It holds if the key has reached all three servers. Two are enough to acquire the lock (mutex.go:116), so do not rely on replicas.")},
-	{i18n.Mark("rueidislock without tracking"), "handoff", i18n.Mark("A waiter has to poll (lock.go:400-402), which our function does once a second.")},
+	{i18n.Mark("rueidislock without tracking"), "handoff", i18n.Mark("A waiter polls once per TryNextAfter (lock.go:400-402).")},
 	{"rueidislock", "resent", i18n.Mark("A resent script does not recognize its own key (lock.go:434-437).")},
 	{"rueidislock", "partition, dead-connection", i18n.Mark("It waits for the reply to a renewal beyond the current lease, and sends no other (lock.go:182-183). Then it deletes the key before it tells the holder (lock.go:293).")},
 	{i18n.Mark("rueidislock with tracking"), "failover", i18n.Mark("When its connection breaks, it checks its key and tells the holder (lock.go:215-228), but not always in time.")},
