@@ -13,7 +13,9 @@ import (
 //
 // As with PostgreSQL's READ COMMITTED, a read never waits, and a write locks
 // its row until the transaction ends. The fake does not detect deadlocks,
-// and only its commit can suffer the fault FailedCall.
+// and only its commit can suffer the fault FailedCall. It can also lock a
+// missing row, which PostgreSQL does not, so "check, then insert" can pass
+// here although it needs a unique key in a real database.
 type database struct {
 	rows  map[string]int           // The committed values, for assertions.
 	locks map[string]chan struct{} // A full channel is a locked row.
@@ -86,17 +88,22 @@ func (tx *transaction) add(ctx context.Context, row string, n int) error {
 }
 
 // take is a conditional update: it subtracts n if the row has at least n, and
-// reports whether it did. Unlike PostgreSQL, it locks the row in either case.
+// reports whether it did. A refusal leaves no new lock. Unlike PostgreSQL, it
+// waits for a locked row even if the committed value is too small.
 func (tx *transaction) take(
 	ctx context.Context, row string, n int,
 ) (bool, error) {
 	locktest.Step(ctx, fmt.Sprintf("take %d from %s", n, row))
+	_, wasLocked := tx.rows[row]
 	if err := tx.lock(ctx, row); err != nil {
 		return false, err
 	}
 	ok := tx.rows[row] >= n
 	if ok {
 		tx.rows[row] -= n
+	} else if !wasLocked {
+		delete(tx.rows, row)
+		<-tx.db.locks[row]
 	}
 	locktest.StepResult(ctx, ok)
 	return ok, nil

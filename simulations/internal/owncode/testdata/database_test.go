@@ -97,3 +97,58 @@ func TestFakeIsolatesAndRollsBack(t *testing.T) {
 		require.Equal(run, 0, db.rows["x"])
 	}, locktest.Expiries(0))
 }
+
+// A refused take leaves the row as it found it: locked only if the transaction had already written it.
+func TestFakeKeepsOnlyTheLocksOfWrites(t *testing.T) {
+	for name, c := range map[string]struct {
+		takes         []int
+		locks, stored int
+	}{
+		"refused":            {[]int{4}, 0, 3},
+		"refused twice":      {[]int{4, 4}, 0, 3},
+		"accepted":           {[]int{1}, 1, 2},
+		"accepted, refused":  {[]int{1, 4}, 1, 2},
+		"refused, accepted":  {[]int{4, 1}, 1, 2},
+		"unchanged, refused": {[]int{0, 4}, 1, 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			locktest.Explore(t, func(run *locktest.Run) {
+				db := newDatabase(map[string]int{"x": 3})
+				run.Process(func(ctx context.Context, _ *redis.Client) {
+					require.NoError(run, db.transact(ctx, func(tx *transaction) error {
+						for _, n := range c.takes {
+							ok, err := tx.take(ctx, "x", n)
+							require.NoError(run, err)
+							require.Equal(run, n < 4, ok)
+						}
+						require.Len(run, db.locks["x"], c.locks)
+						return nil
+					}))
+				})
+				run.Wait()
+				require.Empty(run, db.locks["x"])
+				require.Equal(run, c.stored, db.rows["x"])
+			})
+		})
+	}
+}
+
+// Two buyers ask for four of three seats and then take the rest. On PostgreSQL, both can get all three.
+func TestFakeShowsTheRaceAfterARefusedTake(t *testing.T) {
+	seen := map[int]bool{}
+	locktest.Explore(t, func(run *locktest.Run) {
+		db := newDatabase(map[string]int{"free": 3})
+		for range 2 {
+			run.Process(func(ctx context.Context, _ *redis.Client) {
+				require.NoError(run, db.transact(ctx, func(tx *transaction) error {
+					_, takeErr := tx.take(ctx, "free", 4)
+					rest, getErr := tx.get(ctx, "free")
+					return errors.Join(takeErr, getErr, tx.add(ctx, "free", -rest))
+				}))
+			})
+		}
+		run.Wait()
+		seen[db.rows["free"]] = true
+	})
+	require.Equal(t, map[int]bool{0: true, -3: true}, seen)
+}
