@@ -29,6 +29,9 @@ var (
 //
 // If the lock is lost or the release fails, WithLock joins work's error
 // with ErrLost or ErrNotReleased. Neither says whether the work finished.
+//
+// Give WithLock its own client, because it can lose the lock if work keeps
+// all of that client's connections busy.
 func WithLock(
 	ctx context.Context, client redis.UniversalClient, name string,
 	ttl, wait time.Duration, work func(context.Context) error,

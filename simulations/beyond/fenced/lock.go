@@ -133,7 +133,8 @@ type leaseInfo struct {
 //
 // Give locks their own client, with go-redis's default options. If other
 // commands keep all of a client's connections busy, it cannot renew or release
-// a lock.
+// a lock. On a Cluster, also set ClusterStateReloadInterval to one second, or
+// the client can keep using a dead primary for a minute after a failover.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
