@@ -3,7 +3,10 @@
 package postgres
 
 import (
+	"database/sql"
 	"errors"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
@@ -16,24 +19,35 @@ import (
 )
 
 // The lesson prints this statement, so it must protect a reader who copies it without the Go code around it.
+// The amount can be a parameter, or a literal that the reader or a driver writes into the statement.
 func TestDebitTakesOnlyAmountsFromZeroToTheBalance(t *testing.T) {
 	const checkViolation = "23514"
 	db := pgtest.Start(t).NewSchema(t).Open(t, "checkout")
 	pgtest.Exec(t, db, createWallets)
-	pgtest.Exec(t, db, "INSERT INTO wallets VALUES ($1, 100)", walletID)
-	for _, amount := range []int{-1000, -1} {
-		_, err := db.Exec(debit, walletID, amount)
-		var rejection *pgconn.PgError
-		require.ErrorAs(t, err, &rejection, amount)
-		require.Equal(t, checkViolation, rejection.Code)
-	}
-	for _, c := range []struct{ amount, rows, balance int }{{101, 0, 100}, {0, 1, 100}, {100, 1, 0}} {
-		result, err := db.Exec(debit, walletID, c.amount)
-		require.NoError(t, err)
-		rows, err := result.RowsAffected()
-		require.NoError(t, err)
-		require.EqualValues(t, c.rows, rows, c.amount)
-		require.Equal(t, []int{c.balance}, pgtest.Column[int](t, db, "SELECT balance FROM wallets"))
+	for form, withdraw := range map[string]func(int) (sql.Result, error){
+		"parameter": func(amount int) (sql.Result, error) { return db.Exec(debit, walletID, amount) },
+		"literal": func(amount int) (sql.Result, error) {
+			return db.Exec(strings.ReplaceAll(debit, "$2", strconv.Itoa(amount)), walletID)
+		},
+	} {
+		t.Run(form, func(t *testing.T) {
+			pgtest.Exec(t, db, "DELETE FROM wallets")
+			pgtest.Exec(t, db, "INSERT INTO wallets VALUES ($1, 100)", walletID)
+			for _, amount := range []int{-1000, -1} {
+				_, err := withdraw(amount)
+				var rejection *pgconn.PgError
+				require.ErrorAs(t, err, &rejection, amount)
+				require.Equal(t, checkViolation, rejection.Code)
+			}
+			for _, c := range []struct{ amount, rows, balance int }{{101, 0, 100}, {0, 1, 100}, {30, 1, 70}, {70, 1, 0}} {
+				result, err := withdraw(c.amount)
+				require.NoError(t, err)
+				rows, err := result.RowsAffected()
+				require.NoError(t, err)
+				require.EqualValues(t, c.rows, rows, c.amount)
+				require.Equal(t, []int{c.balance}, pgtest.Column[int](t, db, "SELECT balance FROM wallets"))
+			}
+		})
 	}
 }
 

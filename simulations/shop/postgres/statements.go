@@ -28,7 +28,7 @@ const readAndLock = `SELECT stock FROM events WHERE id = $1 FOR UPDATE`
 // The schema and the statements of shop.WalletTx. Here, $1 is the wallet.
 const (
 	// A cast to this type makes debit fail for a negative amount. A condition in WHERE would change no row instead,
-	// which the caller could not tell from a balance that is too low.
+	// which the caller could not tell from a balance that is too low. Use CAST, because -1::nonnegative checks only 1.
 	createNonnegative = `CREATE DOMAIN nonnegative AS int CHECK (VALUE >= 0)`
 
 	createWallets = createNonnegative + `; CREATE TABLE wallets (id bigint PRIMARY KEY, balance int NOT NULL)`
@@ -36,7 +36,7 @@ const (
 
 	addOrder    = `INSERT INTO orders (wallet_id, id) VALUES ($1, $2) ON CONFLICT DO NOTHING`
 	removeOrder = `DELETE FROM orders WHERE wallet_id = $1 AND id = $2`
-	debit       = `UPDATE wallets SET balance = balance - $2::nonnegative
+	debit       = `UPDATE wallets SET balance = balance - CAST($2 AS nonnegative)
 WHERE id = $1 AND balance >= $2`
 	credit = `UPDATE wallets SET balance = balance + $2 WHERE id = $1`
 )
