@@ -79,7 +79,6 @@ func TestExplorerCatchesMutants(t *testing.T) {
 const suite = `package mutants
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
