@@ -38,8 +38,9 @@ func TestSchedulesOfExplorationsReplay(t *testing.T) {
 
 func TestSchedulesOfGamesReplay(t *testing.T) {
 	requireReplays(t, newLab(t), nil, "play 2 AAAtBsA")
-
-	testlevel.Long(t)
+	if !testlevel.IsLong() {
+		return
+	}
 	requireReplays(t, newLab(t), nil, "play 1 AstBkAAA FAULTS=2")
 	won := requireReplays(t, newLab(t), nil, "play 2 AAAtBA ACTORS=3")
 	require.NotContains(t, won, "make report", "its picture would have two processes")

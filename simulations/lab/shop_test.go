@@ -28,7 +28,7 @@ func TestStage0(t *testing.T) {
 func TestShopLessons(t *testing.T) {
 	for lesson, exercise := range map[string]string{"shop": "10", paymentLesson: "15", jobLesson: "16"} {
 		t.Run(lesson, func(t *testing.T) {
-			if lesson != shopLesson && !testlevel.IsLong() { // without the run of the starter, which takes seconds to build
+			if lesson == jobLesson && !testlevel.IsLong() { // without the run of the starter, which takes seconds to build
 				text, err := newLab(t).lessonText("simulations/shop", lesson+".md", true)
 				require.NoError(t, err)
 				require.Contains(t, text, "make exercise"+exercise)

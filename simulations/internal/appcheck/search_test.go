@@ -229,8 +229,9 @@ func TestSmallSearchIsRepeatedWhateverTheMachinesSpeed(t *testing.T) {
 	}
 	require.Equal(t, smallSearches, searches(1, time.Second))
 
-	testlevel.Long(t)
-	require.InDelta(t, 15, searches(smallSearchSteps/15, 0), 2, "long runs are repeated less often")
+	if testlevel.IsLong() {
+		require.InDelta(t, 15, searches(smallSearchSteps/15, 0), 2, "long runs are repeated less often")
+	}
 }
 
 // Only the last of A's three GETs is followed by a subscription, so only that one is worth a run that stops after it.
