@@ -13,9 +13,9 @@ import (
 //
 // As with PostgreSQL's READ COMMITTED, a read never waits, and a write locks
 // its row until the transaction ends. The fake does not detect deadlocks,
-// and only its commit can suffer the fault FailedCall. It can also lock a
-// missing row, which PostgreSQL does not, so "check, then insert" can pass
-// here although it needs a unique key in a real database.
+// and only its commit can suffer the fault FailedCall. Unlike PostgreSQL, it
+// locks a missing row, so "check, then insert" can pass here although it needs
+// a unique key in a real database.
 type database struct {
 	rows  map[string]int           // The committed values, for assertions.
 	locks map[string]chan struct{} // A full channel is a locked row.

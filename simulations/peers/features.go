@@ -65,7 +65,7 @@ var goFeatures = features{
 		{i18n.Mark("reports loss"), i18n.Mark("The lock reports its loss before another process can acquire it. rueidislock does so too late (see partition). With redislock and redsync, the caller creates a context that ends with the lease.")},
 		{i18n.Mark("several servers"), i18n.Mark("The lock uses several independent servers.")},
 		{"Cluster", i18n.Mark("The lock is one key, and a Cluster client works.")},
-		{i18n.Mark("lost reply"), i18n.Mark("A lost reply does not lock out the process: its next attempt recognizes its own lock, or the lock was released. For redsync, this is the result on three servers.")},
+		{i18n.Mark("lost reply"), i18n.Mark("A lost reply does not lock out the process: its next attempt recognizes its own lock, or the lock was released. For redsync, this is the result on three servers. rueidislock is locked out if rueidis resends the command.")},
 		{i18n.Mark("cancel"), i18n.Mark("A cancelled attempt returns immediately, and leaves no key.")},
 		{i18n.Mark("double release"), i18n.Mark("A second release returns an error. In rueidislock, a release returns nothing.")},
 	},

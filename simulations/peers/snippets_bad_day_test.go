@@ -99,7 +99,7 @@ type badCase struct {
 	wait                     time.Duration                          // 0: dayWait
 	work                     func(d day, ctx context.Context) error // nil: it must not be called
 	want                     error
-	takes                    time.Duration // at least
+	atLeast, atMost          time.Duration // for the call; 0: no limit
 	busy                     bool          // the error may be redislock.ErrNotObtained
 	durable                  bool          // the servers keep their keys when they restart
 	keyMayStay               bool          // until its lease ends
@@ -142,7 +142,8 @@ func (test badCase) run(t *testing.T, p printed) {
 	}
 	began := time.Now()
 	worked, err := test.call(ctx, d)
-	require.GreaterOrEqual(t, time.Since(began), test.takes)
+	require.GreaterOrEqual(t, time.Since(began), test.atLeast)
+	require.Less(t, time.Since(began), cmp.Or(test.atMost, time.Hour))
 	d.events.Wait()
 	if test.after != nil {
 		test.after(d)

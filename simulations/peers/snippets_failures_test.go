@@ -25,6 +25,12 @@ import (
 
 func staysBusy(d day) { d.occupy(time.Hour) }
 
+// stallsPastTheWait first makes a call, so that Redis knows the scripts and can run the late request.
+func stallsPastTheWait(d day) {
+	require.NoError(d.t, d.call(d.t.Context(), outage, func(context.Context) error { return nil }))
+	d.stallFor(dayWait * 5 / 4)
+}
+
 // failedWaits returns the bad-day cases behind the page's table of errors, and behind its caveats about waiting.
 func failedWaits(p printed) []badCase {
 	want := p.failures
@@ -35,9 +41,12 @@ func failedWaits(p printed) []badCase {
 		d.configure("maxmemory", "0")
 	}}
 	cases := []badCase{
-		{name: "the lock stays busy", before: staysBusy, want: want.busy, busy: true, after: day.deleteKey},
+		{name: "the lock stays busy", wait: dayWait + 50*time.Millisecond, before: staysBusy, want: want.busy, busy: true, after: day.deleteKey},
 		{name: "the password is wrong", before: day.changePassword, want: want.wrongPassword, after: func(d day) { d.configure("requirepass", "") }},
-		{name: "the caller cancels the wait", before: staysBusy, meanwhile: func(d day) { d.cancel() }, want: want.cancelled, busy: true, after: day.deleteKey},
+		{name: "the caller cancels the wait", wait: time.Minute, atMost: outage, before: staysBusy, want: want.cancelled, busy: true, after: day.deleteKey, meanwhile: func(d day) {
+			time.Sleep(dayWait / 4)
+			d.cancel()
+		}},
 		{name: "the work returns the same error as a busy lock", want: want.timedOut, busy: true, work: func(d day, ctx context.Context) error {
 			return d.call(ctx, dayWait/2, func(context.Context) error { return nil })
 		}},
@@ -45,7 +54,11 @@ func failedWaits(p printed) []badCase {
 			time.Sleep(dayWait / 4)
 			d.stallFor(dayWait * 3 / 2)
 		}},
-		{name: "the last attempt succeeds after the wait", before: func(d day) { d.stallFor(dayWait * 5 / 4) }, want: want.timedOut, keyMayStay: true},
+		{name: "the last attempt succeeds after the wait", before: stallsPastTheWait, want: want.timedOut, keyMayStay: true, after: func(d day) {
+			if p.name == "redislock" {
+				require.Eventually(d.t, d.held, dayWait, dayWait/20, "the late request leaves a key")
+			}
+		}},
 		{name: "the servers are dead and the TTL is short", ttl: dayWait / 2, wait: outage, noDeadline: true, before: day.kill, want: want.dead, after: day.restart},
 		{name: "the servers die during the wait", wait: outage, before: staysBusy, want: want.dead, after: day.restart, meanwhile: func(d day) {
 			time.Sleep(dayWait / 2)
@@ -56,8 +69,8 @@ func failedWaits(p printed) []badCase {
 	case "redislock": // it returns the first error that outlasts the client's retries
 		return append(cases, dead, deadAndBrief)
 	case "rueidislock":
-		deadAndBrief.takes = dayTTL / 2                       // it overruns the wait
-		fullMemory.work, fullMemory.want = nil, want.timedOut // it sleeps although the lock is free
+		deadAndBrief.atLeast, deadAndBrief.atMost = dayTTL/2, dayTTL+2*dayWait // it overruns the wait
+		fullMemory.work, fullMemory.want = nil, want.timedOut                  // it sleeps although the lock is free
 		cases = append(cases, badCase{name: "Redis refuses a renewal", want: p.stale, keyMayStay: true, work: func(d day, ctx context.Context) error {
 			observer := d.observers[0]
 			require.NoError(d.t, observer.ACLSetUser(d.t.Context(), "default", "-@scripting").Err())
