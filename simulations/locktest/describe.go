@@ -20,6 +20,7 @@ const (
 	morePreemptedInTime = "not every run with more preemptions was tried, because go test's timeout was about to expire"
 	samplePasses        = "%s random runs pass: %d processes, %s."
 	sampleProvesLittle  = "This proves nothing about the runs that were not tried."
+	sampleIsSmall       = "Too few runs were tried: a sample should have at least %d, but go test had too little time left. Raise -timeout."
 	fewerPauses         = "only some of the pauses that last until a deadline passes or another process wakes were tried, because they take too much work; set locktest.MaxSteps to try all of them, up to that limit"
 	manyWakeUps         = "a process polled or woke up very often, so pauses and faults were not tried every time"
 	cutOff              = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
@@ -29,7 +30,7 @@ const (
 	fewerExpiries       = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
 	twoProcesses        = "try two processes instead of %d: two are enough for most bugs and take far less work"
 	trySample           = "locktest.Sample(time.Minute) tries random runs instead, for as long as you choose"
-	smallerTest         = "raise locktest.MaxSteps, or use fewer processes or steps"
+	smallerTest         = "raise locktest.MaxSteps, or use fewer steps"
 )
 
 // describePass describes the runs that were tried. The result must cover its
@@ -37,6 +38,8 @@ const (
 func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
 	runs := drawing.Thousands(result.Runs)
 	switch {
+	case bounds.Sample > 0 && result.Runs < appcheck.MinSampleRuns:
+		return wrap(i18n.Sprintf(samplePasses, runs, result.Processes, bounds)) + "\n" + wrap(i18n.Sprintf(sampleIsSmall, appcheck.MinSampleRuns))
 	case bounds.Sample > 0:
 		return wrap(i18n.Sprintf(samplePasses, runs, result.Processes, bounds)) + "\n" + wrap(i18n.Text(sampleProvesLittle))
 	case !result.Stopped && result.FewerPauses:

@@ -37,7 +37,7 @@ func TestWordsOfResults(t *testing.T) {
 	fmt.Fprintln(&out, describeNeeds(several, boundsOf(Faults(2))))
 
 	stoppedAfter := func(preemptions int) appcheck.Result {
-		return appcheck.Result{Runs: 20_000, Steps: 300_012, WorkLimit: 1_500_000, Processes: 3, Stopped: true, Preemptions: preemptions}
+		return appcheck.Result{Runs: 20_000, Steps: 300_012, Processes: 3, Stopped: true, Preemptions: preemptions}
 	}
 	outOfTime := stoppedAfter(2)
 	outOfTime.OutOfTime = true
@@ -48,6 +48,9 @@ func TestWordsOfResults(t *testing.T) {
 		describePass(appcheck.Result{Runs: 9000, Processes: 2, FewerPauses: true}, boundsOf()),
 		describePass(outOfTime, boundsOf()),
 		describePass(appcheck.Result{Runs: 1234, Processes: 3}, boundsOf(Sample(time.Second))),
+		describePass(appcheck.Result{Runs: 4, Processes: 3}, boundsOf(Sample(time.Second))),
+		adviseFasterTest(appcheck.Result{Processes: 2}, boundsOf()),
+		adviseFasterTest(appcheck.Result{Processes: 2, Sleeps: true}, boundsOf(Preemptions(1))),
 		describeOmissions(appcheck.Result{FewerPauses: true, SkipsWakeUps: true, CutOff: true, FollowedFor: appcheck.FollowTime}),
 		timeout{total: time.Minute, left: 50 * time.Second}.describe(outOfTime, boundsOf()),
 		timeout{total: time.Minute, left: 50 * time.Second}.describe(outOfTime, boundsOf(Sample(time.Hour))),
@@ -60,7 +63,7 @@ func TestWordsOfResults(t *testing.T) {
 		fmt.Fprint(&out, text, "\n\n")
 	}
 
-	p := newProgress(&out, "TestOrders", 0)
+	p := newProgress(&out, "TestOrders", boundsOf())
 	p.show(appcheck.Result{Runs: 1}) // too early
 	p.shown = p.shown.Add(-progressInterval)
 	p.show(stoppedAfter(1))
@@ -70,9 +73,11 @@ func TestWordsOfResults(t *testing.T) {
 		p.shown = p.shown.Add(-progressInterval)
 		p.show(stoppedAfter(2))
 	}
-	p = newProgress(&out, "TestOrders", time.Minute)
+	p = newProgress(&out, "TestOrders", boundsOf(Sample(time.Minute)))
 	p.began, p.shown = p.began.Add(-adviceAfter), p.shown.Add(-progressInterval)
 	p.show(appcheck.Result{Runs: 1234})
+	p.shown = p.shown.Add(-progressInterval)
+	p.show(appcheck.Result{Runs: 1234, Simplifying: true})
 	golden.Require(t, "results", out.String())
 }
 
@@ -81,4 +86,11 @@ func TestReplayNoticesAPauseBeyondMaxPause(t *testing.T) {
 	require.True(t, exceedsMaxPause(result, boundsOf(MaxPause(time.Second))))
 	require.False(t, exceedsMaxPause(result, boundsOf(MaxPause(time.Minute))))
 	require.False(t, exceedsMaxPause(result, boundsOf()))
+}
+
+func TestOnlyAnOverdueRunNamesTimeLimit(t *testing.T) {
+	for _, overdue := range []bool{true, false} {
+		text := describeFailure(appcheck.Result{Failure: "no", Overdue: overdue}, call{})
+		require.Equal(t, overdue, strings.Contains(text, "locktest.TimeLimit"), text)
+	}
 }

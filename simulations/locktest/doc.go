@@ -78,6 +78,11 @@
 // Keys that your test creates but your code never uses do not slow down the
 // search. After KEYS, SCAN, DBSIZE, RANDOMKEY or SORT, all keys count as used.
 //
+// Requests often arrive together, so Explore tries eight runs in which each
+// process takes its first one to eight steps before the next one starts. They
+// come after 2,000 steps of a search, or after the first run of a [Sample].
+// They have no pauses or faults, and they respect [Preemptions].
+//
 // After 20,000 steps, Explore also tries random runs, spending one step on them
 // for every ten in the search. They respect the options, and the nth random run
 // is always the same. If one fails, Explore removes the pauses, faults and

@@ -97,7 +97,7 @@ func (s settings) execute(t *testing.T, program appcheck.Program) (appcheck.Resu
 	if s.schedule != "" {
 		return appcheck.Replay(t, program, s.Bounds, s.schedule)
 	}
-	return appcheck.ExploreObserved(t, program, s.Bounds, newProgress(os.Stderr, t.Name(), s.Sample).show)
+	return appcheck.ExploreObserved(t, program, s.Bounds, newProgress(os.Stderr, t.Name(), s.Bounds).show)
 }
 
 // triedBounds returns bounds with Expiries set to 0 if no run could have had an
@@ -123,6 +123,7 @@ const (
 	equalSteps       = "several goroutines in one process take steps that look the same, so some of their orders may be missing; start each goroutine with its own Step"
 	noExpiry         = "no TTL could expire during a pause, so keys expired only during sleeps"
 	failsSometimes   = "This schedule does not fail every time. Likely causes: random delays, a select with several ready cases, or data that outlives a run."
+	raiseTimeLimit   = "If your code is meant to take that long, raise locktest.TimeLimit."
 	repeatRun        = "Repeat this run:"
 )
 
@@ -140,6 +141,9 @@ func timeline(result appcheck.Result) string {
 
 func describeFailure(result appcheck.Result, call call) string {
 	message := strings.Trim(ownFrames.ReplaceAllString(result.Failure, ""), "\n")
+	if result.Overdue {
+		message += "\n" + wrap(i18n.Text(raiseTimeLimit))
+	}
 	text := message + "\n\n" + timeline(result) + "\n"
 	if result.MapOrder != "" {
 		text += drawing.Fill(logColumns, i18n.Sprintf(mapOrder, result.MapOrder))

@@ -104,7 +104,8 @@ func Faults(n int, kinds ...Fault) Option {
 // Preemptions limits how often a run may interrupt one process to let another
 // go first. Some combinations of pauses also count as preemptions. The test
 // fails if the work limit (see [MaxSteps]) is too low for n. By default,
-// Explore requires 2 and tries more if the work limit allows.
+// Explore requires 2 and tries more if the work limit allows. Preemptions(1) is
+// much faster, but misses bugs that need two interruptions.
 func Preemptions(n int) Option { return Option{func(s *settings) { s.Preemptions = n }} }
 
 // TimeLimit fails the test if a process has not returned after d of simulated
@@ -128,6 +129,10 @@ func MaxSteps(n int) Option { return Option{func(s *settings) { s.MaxSteps, s.En
 // MaxSteps. They come in the same order every time, but a faster machine gets
 // through more of them. Sampling often finds a bug within seconds, but a pass
 // proves nothing about the runs that were not tried.
+//
+// Explore tries at least 100 runs, even if that takes longer than d. The extra
+// runs get a tenth of the time that go test has left. If that is not enough,
+// the test passes and logs that too few runs were tried.
 //
 // The duration d must be positive, and the test fails if go test's timeout
 // leaves less time than that. If your code leaks goroutines, sampling stops

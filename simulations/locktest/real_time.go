@@ -17,12 +17,16 @@ import (
 // progress and stops them before go test's timeout.
 
 const (
-	progressLine = "... %s is still running: %s runs, %d%% of the work limit"
-	sampleLine   = "... %s is still running: %s random runs so far"
-	fasterAnswer = "For a faster answer, use two processes, remove long sleeps, or add locktest.Sample(10*time.Second), which tries random runs for that long."
-	timedOut     = "go test's timeout was about to expire after %s runs. They pass, but the search is incomplete."
-	sampleIsCut  = "go test's timeout was about to expire after %s random runs. They pass, but locktest.Sample(%s) asks for more time. Shorten it, or raise -timeout."
-	startedLate  = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
+	progressLine  = "... %s is still running: %s runs so far"
+	sampleLine    = "... %s is still running: %s random runs so far"
+	failureLine   = "... %s has found a failing run and is simplifying it"
+	fasterAnswer  = "For a faster answer:"
+	onePreemption = "locktest.Preemptions(1) tries far fewer runs, but misses bugs that need two interruptions"
+	shorterSleeps = "shorten long sleeps, because everything that happens during them adds runs"
+	shortSample   = "locktest.Sample(10*time.Second) tries only random runs, so it can miss any bug"
+	timedOut      = "go test's timeout was about to expire after %s runs. They pass, but the search is incomplete."
+	sampleIsCut   = "go test's timeout was about to expire after %s random runs. They pass, but locktest.Sample(%s) asks for more time. Shorten it, or raise -timeout."
+	startedLate   = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
 )
 
 const (
@@ -36,13 +40,13 @@ const (
 type progress struct {
 	output       io.Writer
 	test         string
-	samples      bool
+	bounds       appcheck.Bounds
 	began, shown time.Time
 	advised      bool
 }
 
-func newProgress(output io.Writer, test string, sample time.Duration) *progress {
-	return &progress{output: output, test: test, samples: sample > 0, began: time.Now(), shown: time.Now()}
+func newProgress(output io.Writer, test string, bounds appcheck.Bounds) *progress {
+	return &progress{output: output, test: test, bounds: bounds, began: time.Now(), shown: time.Now()}
 }
 
 func (p *progress) show(soFar appcheck.Result) {
@@ -50,17 +54,41 @@ func (p *progress) show(soFar appcheck.Result) {
 		return
 	}
 	p.shown = time.Now()
+	if soFar.Simplifying {
+		fmt.Fprintln(p.output, i18n.Sprintf(failureLine, p.test))
+		return
+	}
 	runs := drawing.Thousands(soFar.Runs)
-	if p.samples {
+	if p.bounds.Sample > 0 {
 		fmt.Fprintln(p.output, i18n.Sprintf(sampleLine, p.test, runs))
 		return
 	}
-	text := i18n.Sprintf(progressLine, p.test, runs, min(100, 100*soFar.Steps/soFar.WorkLimit))
+	text := i18n.Sprintf(progressLine, p.test, runs)
 	if !p.advised && time.Since(p.began) >= adviceAfter {
 		p.advised = true
-		text += "\n" + wrap(i18n.Text(fasterAnswer))
+		text += "\n" + adviseFasterTest(soFar, p.bounds)
 	}
 	fmt.Fprintln(p.output, text) // in one write, because parallel tests share the output
+}
+
+// adviseFasterTest lists only the remedies that apply to this test.
+func adviseFasterTest(result appcheck.Result, bounds appcheck.Bounds) string {
+	var remedies []string
+	if result.Processes > 2 {
+		remedies = append(remedies, i18n.Sprintf(twoProcesses, result.Processes))
+	}
+	if result.Sleeps {
+		remedies = append(remedies, i18n.Text(shorterSleeps))
+	}
+	if bounds.Preemptions > 1 {
+		remedies = append(remedies, i18n.Text(onePreemption))
+	}
+	text := i18n.Text(fasterAnswer)
+	for _, remedy := range append(remedies, i18n.Text(shortSample)) {
+		lines := strings.TrimSuffix(drawing.Fill(logColumns-2, remedy), "\n")
+		text += "\n- " + strings.ReplaceAll(lines, "\n", "\n  ")
+	}
+	return text
 }
 
 // binaryStart approximates the time at which go test's timeout started.
@@ -99,7 +127,7 @@ func (limit timeout) describe(result appcheck.Result, bounds appcheck.Bounds) st
 	case bounds.Sample > 0:
 		lines = append(lines, wrap(i18n.Sprintf(sampleIsCut, runs, bounds.Sample)))
 	default:
-		lines = append(lines, wrap(i18n.Sprintf(timedOut, runs)), wrap(i18n.Text(fasterAnswer)))
+		lines = append(lines, wrap(i18n.Sprintf(timedOut, runs)), adviseFasterTest(result, bounds))
 	}
 	return strings.Join(lines, "\n")
 }

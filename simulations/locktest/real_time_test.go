@@ -44,7 +44,7 @@ func TestChild(t *testing.T) {
 	})
 	t.Run("late", endless)
 	t.Run("small", func(t *testing.T) { Explore(t, takeSteps(1)) })
-	t.Run("sampled", func(t *testing.T) { Explore(t, takeSteps(300), Sample(100*time.Millisecond)) })
+	t.Run("sampled", func(t *testing.T) { Explore(t, takeSteps(5), Sample(time.Nanosecond)) })
 	t.Run("invalid", func(t *testing.T) { Explore(t, takeSteps(1), Sample(0)) })
 }
 
@@ -70,7 +70,7 @@ func TestExploreWithoutATimeout(t *testing.T) {
 	output := runChild(t, "small|sampled|invalid", "0")
 	for _, text := range []string{
 		"all 6 runs pass", "--- PASS: TestChild/small",
-		sampleProvesLittle, "--- PASS: TestChild/sampled",
+		"100 random runs pass", sampleProvesLittle, "--- PASS: TestChild/sampled",
 		"Sample must be positive", "--- FAIL: TestChild/invalid",
 	} {
 		require.Contains(t, output, text)

@@ -39,7 +39,7 @@ type Bounds struct {
 
 	AddsRandomRuns     bool          // a long search also tries random runs, which do not count towards MaxSteps
 	RepeatsSmallSearch bool          // a search with few runs is repeated, because a select may choose differently
-	Sample             time.Duration // only random runs are tried, for so much real time; 0: the runs are searched
+	Sample             time.Duration // only random runs are tried, for at least so much real time; 0: the runs are searched
 	Deadline           time.Time     // in real time, at which the exploration stops; zero: there is none
 
 	assertsAtOnce    bool // of a replay, whose other bounds are lifted: see followsGoroutines

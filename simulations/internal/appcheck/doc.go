@@ -23,7 +23,8 @@
 //
 // A large program has too many runs for that. So a long search also tries random runs, and Bounds.Sample tries only
 // those (random.go). A random run is a list of detours from the first choices (route.go). If it fails, those that the
-// failure does not need are removed (simplify.go).
+// failure does not need are removed (simplify.go). Before the random runs, a few runs let all processes arrive together
+// (head_start.go).
 //
 // # What keeps the number of runs small
 //

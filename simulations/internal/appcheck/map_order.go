@@ -3,6 +3,7 @@ package appcheck
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"redislocklab/simulations/stacktrace"
 	"redislocklab/simulations/trace"
@@ -56,7 +57,8 @@ func (e *exploration) findMapOrder(x *execution) error {
 	if !e.addLoops(visits) {
 		return nil
 	}
-	for range min(orderProbes, orderProbeSteps/len(visits)) {
+	probes, end := min(orderProbes, orderProbeSteps/len(visits)), e.endOfSpareTime(time.Now())
+	for n := 0; n < probes && !hasPassed(end); n++ {
 		again, err := e.executeOnce(plan{steps: x.history.steps})
 		if err != nil {
 			return err

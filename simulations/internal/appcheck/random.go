@@ -1,6 +1,7 @@
 package appcheck
 
 import (
+	"errors"
 	"time"
 )
 
@@ -14,27 +15,40 @@ const (
 	stepsPerRandomStep = 10
 )
 
-// sample tries only random runs, for Bounds.Sample of real time.
+// MinSampleRuns is how many runs a sample tries even after its duration is over, unless Bounds.Deadline is near.
+const MinSampleRuns = 100
+
+// sample tries only the head starts and random runs, for Bounds.Sample of real time.
 func (e *exploration) sample() error {
 	const leakingReserve = 100 // for the repetitions of the last run
 	end := time.Now().Add(e.bounds.Sample)
 	for e.simplest == nil && e.leaking < maxLeakingRuns-leakingReserve {
-		if e.observe != nil {
-			e.observe(e.result)
+		e.reportProgress()
+		hasEnough := e.result.Runs >= MinSampleRuns || (e.result.Runs > 0 && hasPassed(e.endOfSpareTime(end)))
+		if hasPassed(end) && hasEnough {
+			return nil
 		}
 		if e.isOutOfTime() {
 			e.result.Stopped, e.result.OutOfTime = true, true
 			return nil
 		}
-		x, err := e.tryRandomRun()
-		if err == nil && x.failure == "" {
-			err = e.checkSampleRepeats(x)
-		}
-		if err != nil || !time.Now().Before(end) {
+		if err := e.sampleOnce(); err != nil && !errors.Is(err, errOutOfTime) {
 			return err
 		}
 	}
 	return nil
+}
+
+// sampleOnce tries the next random run. The head starts follow the first one.
+func (e *exploration) sampleOnce() error {
+	x, err := e.tryRandomRun()
+	if err != nil || x.failure != "" {
+		return err
+	}
+	if err := e.checkSampleRepeats(x); err != nil {
+		return err
+	}
+	return e.tryHeadStarts()
 }
 
 // checkSampleRepeats requires that the first run repeats. A later one may differ because of a select, so the first few
@@ -54,15 +68,16 @@ func (e *exploration) checkSampleRepeats(x *execution) error {
 	return e.checkOwnDraws(x.history.steps)
 }
 
-// addRandomRuns gives the random runs their share of a long search. They have an exploration of their own, so they
-// neither use the search's steps nor change which runs it tries.
+// addRandomRuns gives the head starts and the random runs their share of a long search. They have an exploration of
+// their own, so they neither use the search's steps nor change which runs it tries.
 func (e *exploration) addRandomRuns() (found bool, err error) {
-	if e.sampler == nil || e.steps < randomRunsAfter || e.simplest != nil {
+	if e.sampler == nil || e.steps < headStartsAfter || e.simplest != nil {
 		return false, nil
 	}
 	s := e.sampler
-	s.seeded = e.seeded
-	for err == nil && s.simplest == nil && s.steps < e.steps/stepsPerRandomStep && !e.isOutOfTime() {
+	s.seeded, s.observe = e.seeded, e.observe
+	err = s.tryHeadStarts()
+	for err == nil && s.simplest == nil && e.steps >= randomRunsAfter && s.steps < e.steps/stepsPerRandomStep {
 		_, err = s.tryRandomRun()
 	}
 	if s.simplest != nil { // the failure has to be repeated under the same conditions
@@ -90,10 +105,15 @@ func (e *exploration) tryRandomRun() (*execution, error) {
 		e.learn(x)
 		return x, nil
 	}
+	return x, e.keepFailure(x)
+}
+
+// keepFailure counts a failing run that has a route, and makes its simplified form e.simplest.
+func (e *exploration) keepFailure(x *execution) error {
 	e.count(x)
 	e.simplest = x
 	if err := e.checkSeed(x); err != nil {
-		return nil, err
+		return err
 	}
-	return x, e.simplify()
+	return e.simplify()
 }

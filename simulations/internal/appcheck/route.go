@@ -13,10 +13,11 @@ import (
 // So a random run is described by its detours: the places at which it has not taken the first choice. Any of these can
 // be removed, and the others still happen at the same places in the code.
 
-// route says which detours a run takes: random ones if seed is not 0, and otherwise those in the list.
+// route says which detours a run takes: random ones if seed is not 0, those for a head start, or else those in the list.
 type route struct {
 	seed        int
 	odds        int // one in so many steps has a random detour
+	headStart   int // the steps that each process takes before the next one starts
 	detours     []detour
 	cheaperThan int // limits router.cost of a random run; 0: only the bounds do
 }
@@ -67,6 +68,8 @@ func (r *router) pick(choices []search.Choice) string {
 	step := choices[0].Step
 	if r.random != nil {
 		r.ahead = r.drawDetours(choices)
+	} else if r.x.plan.route.headStart > 0 {
+		r.ahead = r.headStartDetours(choices)
 	}
 	for {
 		at := r.placeOf(step)

@@ -29,6 +29,15 @@ func (e *exploration) restart(p *progress) {
 // search tries the runs without a preemption first, then those with one, and so on. After a failure, it only tries
 // simpler runs.
 func (e *exploration) search() error {
+	err := e.tryFrontier()
+	if errors.Is(err, errOutOfTime) {
+		e.result.Stopped, e.result.OutOfTime = e.simplest == nil, true
+		return nil
+	}
+	return err
+}
+
+func (e *exploration) tryFrontier() error {
 	p := &progress{search.New(search.Options[fingerprint]{}), newSubscriptionFilter(), e.bounds.MaxSteps}
 	for batch := p.graph.NextBatch(1); len(batch) > 0; batch = p.graph.NextBatch(1) {
 		item := batch[0]
@@ -54,22 +63,23 @@ func (e *exploration) search() error {
 	return nil
 }
 
-// mustStop reports the progress, and then whether the search has used up its steps or its time.
+// mustStop reports the progress, and then whether the search has used up its steps.
 func (e *exploration) mustStop(limit int) bool {
-	e.result.Steps, e.result.WorkLimit = e.steps, e.workLimit(limit)
-	if e.observe != nil {
-		e.observe(e.result)
-	}
-	hasSteps := e.steps < e.result.WorkLimit
-	if hasSteps && !e.isOutOfTime() {
+	e.result.Steps = e.steps
+	e.reportProgress()
+	if e.steps < e.workLimit(limit) {
 		return false
 	}
-	e.result.Stopped, e.result.OutOfTime = e.simplest == nil, hasSteps
+	e.result.Stopped = e.simplest == nil
 	return true
 }
 
-func (e *exploration) isOutOfTime() bool {
-	return !e.bounds.Deadline.IsZero() && !time.Now().Before(e.bounds.Deadline)
+func (e *exploration) reportProgress() {
+	if e.observe != nil {
+		soFar := e.result
+		soFar.Simplifying = e.simplest != nil
+		e.observe(soFar)
+	}
 }
 
 // tryItem executes one run of the search, and reports whether the search can go on.
@@ -115,6 +125,7 @@ func (e *exploration) count(x *execution) {
 	e.result.SkipsWakeUps = e.result.SkipsWakeUps || x.polling.skipped
 	e.hadOptionalPause = e.hadOptionalPause || x.history.hasOptionalPause()
 	e.result.Ambiguous = e.result.Ambiguous || x.signature.ambiguous
+	e.result.Sleeps = e.result.Sleeps || (x.time.slept >= time.Second && x.history.disturbances()+x.history.delays == 0)
 	e.result.Processes = len(x.processes)
 }
 

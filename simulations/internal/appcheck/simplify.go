@@ -28,11 +28,12 @@ func (e *exploration) simplify() error {
 }
 
 func (e *exploration) maySimplify(limit int) bool {
-	return !e.simplest.failedOuterTest && e.steps < limit && !e.isOutOfTime()
+	return !e.simplest.failedOuterTest && e.steps < limit
 }
 
 // tryInstead executes a run, which replaces e.simplest if it fails, too.
 func (e *exploration) tryInstead(simpler *route) (replaced bool, err error) {
+	e.reportProgress()
 	x, err := e.executeAndFollow(plan{route: simpler})
 	if err != nil || x.failure == "" {
 		return false, err

@@ -92,6 +92,7 @@ func TestProcessThatDoesNotEnd(t *testing.T) {
 		bounds.TimeLimit = 25 * time.Second
 		result := explore(t, processes(f), bounds)
 		require.Regexp(t, `process A has not finished after 25s of simulated time; it is at \w+_test.go:\d+`, result.Failure, name)
+		require.True(t, result.Overdue, name)
 	}
 }
 
