@@ -58,8 +58,10 @@ func (r *run) noteScripts(p *process, cmds []redis.Cmder, err error) bool {
 	return r.scriptsLost
 }
 
-// withScriptAdvice adds the cause and the fix to the text of a violation that follows NOSCRIPT.
+// withScriptAdvice adds the cause and the fix to the text of a violation that follows NOSCRIPT. It always mentions
+// pipelines, because a pipeline with one command looks like a plain command here.
 func withScriptAdvice(text string) string {
 	return i18n.Sprintf("%s. Redis replies NOSCRIPT because it has forgotten its scripts, as it does after a restart or a failover. "+
-		"Load the script again or send its text after that reply; in go-redis, redis.NewScript(...).Run falls back to EVAL", text)
+		"Load the script again or send its text after that reply. In go-redis, Script.Run does that for you, "+
+		"but it cannot fall back to EVAL in a pipeline or a transaction, so use Script.Eval there", text)
 }

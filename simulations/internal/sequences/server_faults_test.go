@@ -30,6 +30,7 @@ const (
 	loadsInNew                   // and never again, like the next two
 	loadsAtUse                   // the first one
 	textFirstTime                // with EVAL
+	inPipeline                   // it loads the script once, and calls Script.Run in a pipeline
 )
 
 // scriptedLock uses a script for each of its operations. It is correct with its zero options.
@@ -94,6 +95,12 @@ func (l *scriptedLock) run(ctx context.Context, operation int, args ...any) (boo
 		return script.Eval(ctx, l.client, keys, args...).Bool()
 	case how != loadsInNew && first:
 		script.Load(ctx, l.client)
+	}
+	if how == inPipeline {
+		pipeline := l.client.Pipeline()
+		reply := script.Run(ctx, pipeline, keys, args...)
+		_, _ = pipeline.Exec(ctx) // the reply has the error
+		return reply.Bool()
 	}
 	ok, err := script.EvalSha(ctx, l.client, keys, args...).Bool()
 	if redis.HasErrorPrefix(err, "NOSCRIPT") && (how == reloads || how == reloadsOnly) {
@@ -210,6 +217,13 @@ func TestBugsThatAResendOrAnErrorReplyShows(t *testing.T) {
 			require.Equal(t, found.Violation, again.Violation)
 		})
 	}
+}
+
+func TestAdviceFitsALockThatRunsItsScriptInAPipeline(t *testing.T) {
+	found, err := sequences.Replay(t, scriptedLock{release: inPipeline}.subject(), upTo(4), "Seq:a1.try,a1.unlock,a1.try,noscript")
+	require.NoError(t, err)
+	found.Require(t, verdict.Broken, judge.NoOrphan)
+	require.Regexp(t, `cannot fall back to EVAL in a pipeline.*use Script\.Eval`, found.Violation.Text)
 }
 
 func TestADelayDoesNotHideThatALockCannotWork(t *testing.T) {
