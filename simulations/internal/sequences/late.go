@@ -59,8 +59,8 @@ func (r *run) holdBack(ctx context.Context, p *process, cmds []redis.Cmder, send
 
 // insertTimeout moves the events after the first one, which is a delayed release, by the time that its client waits. That
 // time does not pass in the run, where it would change what a saved schedule does. The current lease keeps its end, so
-// the timeout is shortened if the events of that lease would not fit otherwise.
-func insertTimeout(tr trace.Trace, timeout time.Duration) {
+// the timeout is shortened if the events of that lease would not fit otherwise. It returns the time that it has inserted.
+func insertTimeout(tr trace.Trace, timeout time.Duration) time.Duration {
 	ends, next := tr[0].Ends, 1
 	for next < len(tr) && ends > 0 && tr[next].Ends == ends {
 		next++
@@ -75,6 +75,14 @@ func insertTimeout(tr trace.Trace, timeout time.Duration) {
 			tr[i].Ends += timeout
 		}
 	}
+	return timeout
+}
+
+// withClockNote adds to the text of a violation that its timeline shows time which has not passed for the lock.
+func withClockNote(text string, inserted time.Duration) string {
+	return i18n.Sprintf("%s. The timeline adds %s for the client's timeout, but the lock's clock did not advance during that wait. "+
+		"If the lock uses the time, for example in its owner token, this run may only be possible when the client gives up at once, "+
+		"as it does on a broken connection", text, trace.Seconds(inserted))
 }
 
 func lacksScript(cmds []redis.Cmder, send clienthook.Send) bool {

@@ -92,7 +92,11 @@ func (o outcome) report() verdict.Report {
 		shown = *r.worst
 		report.Verdict, report.Violation = verdict.Broken, judge.Violation{Invariant: shown.promise, Text: shown.text}
 	}
-	report.Trace, report.Schedule = r.log.timeline(shown), r.steps.String()
+	timeline, inserted := r.log.timeline(shown)
+	report.Trace, report.Schedule = timeline, r.steps.String()
+	if inserted > 0 && shown.text != "" {
+		report.Violation.Text = withClockNote(shown.text, inserted)
+	}
 	if report.Verdict == verdict.Broken && len(report.Trace) > 0 {
 		report.Violation.At = report.Trace[len(report.Trace)-1].At
 	}

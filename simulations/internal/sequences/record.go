@@ -194,8 +194,8 @@ func (l *log) label(value string) string {
 	return value
 }
 
-// timeline returns the trace that shows a violation.
-func (l *log) timeline(v violation) (tr trace.Trace) {
+// timeline returns the trace that shows a violation, and how much of its time comes from insertTimeout.
+func (l *log) timeline(v violation) (tr trace.Trace, inserted time.Duration) {
 	n, against, timeouts := v.object.name, 0, map[int]time.Duration{}
 	for i, entry := range l.entries[:max(v.event, v.overlap)] {
 		if entry.only != nil && entry.only != n {
@@ -220,10 +220,10 @@ func (l *log) timeline(v violation) (tr trace.Trace) {
 		tr = append(tr, e)
 	}
 	for _, i := range slices.Sorted(maps.Keys(timeouts)) {
-		insertTimeout(tr[i:], timeouts[i])
+		inserted += insertTimeout(tr[i:], timeouts[i])
 	}
 	sim.NameScripts(tr)
-	return tr
+	return tr, inserted
 }
 
 // event returns an entry with the state of one name, and without what differs from run to run.

@@ -55,7 +55,7 @@
 // Only one call overtakes a late request. So a lock that uses its owner token again can pass if that call cannot acquire
 // it: because a watchdog has kept the old key, or because the lock demands another Unlock first. A transaction is never
 // late, only lost. The timeline shows a late release with the client's read timeout, but the lock does not see that
-// time pass.
+// time pass, so an owner token that is made from the time can repeat. The text of the violation says so.
 //
 // The year does not move the clock of a program, whose fencing token may therefore repeat if it looks like a timestamp. If
 // a lock keeps a goroutine or a subscription while it is idle, no clock moves either, and only the keys expire.

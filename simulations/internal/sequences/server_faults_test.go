@@ -3,6 +3,7 @@ package sequences_test
 import (
 	"context"
 	"crypto/rand"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -41,11 +42,13 @@ type scriptedLock struct {
 	acceptsInLock           string // the same for Lock
 	retries                 bool   // after an error reply
 	keepsToken              bool   // until Unlock fails
+	tokenFromTime           bool   // in seconds, after the id of the object
 	lockDropsToken          bool   // so that Unlock leaves the key behind
 	endsWhenReused          bool   // the Context of a second acquisition
 	endsAtError             bool   // of a renewal
 
 	client     redis.UniversalClient
+	id         string
 	key, token string
 	sent       [3]bool
 	alive      context.Context
@@ -72,6 +75,7 @@ func (options scriptedLock) subject() locks.Subject {
 	return locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
 		l := options
 		l.client, l.key, l.stop = client, "lock:{"+name+"}", func() {}
+		l.id = rand.Text()
 		for i, how := range []loading{l.acquire, l.release, l.renew} {
 			if how == loadsInNew {
 				client.ScriptLoad(context.Background(), scriptTexts[i])
@@ -132,6 +136,9 @@ func (l *scriptedLock) attempt(ctx context.Context, ttl time.Duration, accepted 
 	token := l.token
 	if token == "" || !l.keepsToken {
 		token = rand.Text()
+	}
+	if l.tokenFromTime {
+		token = fmt.Sprint(l.id, ":", time.Now().Unix())
 	}
 	ok, err := l.run(ctx, acquiring, token, ttl.Milliseconds())
 	for l.retries && (redis.IsReadOnlyError(err) || redis.IsOOMError(err)) {
@@ -211,6 +218,7 @@ func TestBugsThatAResendOrAnErrorReplyShows(t *testing.T) {
 			found.Require(t, verdict.Broken, want.promise)
 			require.Equal(t, "Seq:"+want.steps, found.Schedule, found.Report)
 			require.Equal(t, strings.Contains(want.steps, "noscript"), strings.Contains(found.Violation.Text, "NOSCRIPT"), found.Violation.Text)
+			require.Equal(t, strings.Contains(want.steps, "resent"), strings.Contains(found.Violation.Text, "clock"), found.Violation.Text)
 
 			again, err := sequences.Replay(t, subject, bounds, found.Schedule)
 			require.NoError(t, err)
@@ -264,6 +272,21 @@ func TestOneCallMayFailIfItReloadsTheScript(t *testing.T) {
 		found, err := sequences.Replay(t, lock.subject(), upTo(4), "Seq:"+steps)
 		require.NoError(t, err)
 		require.Equal(t, verdict.Holds, found.Verdict, found)
+	}
+}
+
+// A token with the time in seconds would differ after a real timeout, so the result must say that this time has not passed.
+func TestTimeThatIsOnlyDrawnIsDeclared(t *testing.T) {
+	for steps, lock := range map[string]scriptedLock{
+		"a1.try,a1.unlock-resent,a1.try":        {tokenFromTime: true},
+		"a1.try,almost,a1.unlock-resent,a1.try": {keepsToken: true}, // the timeout is shortened
+	} {
+		found, err := sequences.Replay(t, lock.subject(), upTo(4), "Seq:"+steps)
+		require.NoError(t, err)
+		found.Require(t, verdict.Broken, judge.Exclusion)
+		delayed := slices.IndexFunc(found.Trace, func(e trace.Event) bool { return e.Kind == trace.Delayed })
+		drawn := trace.Seconds(found.Trace[delayed+1].At - found.Trace[delayed].At)
+		require.Contains(t, found.Violation.Text, "adds "+drawn+" for the client's timeout, but the lock's clock did not advance", found)
 	}
 }
 
