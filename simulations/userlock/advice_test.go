@@ -118,6 +118,14 @@ func TestReentryIsShownWithEveryVerdict(t *testing.T) {
 	}
 }
 
+// The judge fails a whole script, so it cannot see what the script does with the error of one command.
+func TestAPassNamesErrorsInsideAScriptAsNotTested(t *testing.T) {
+	for _, v := range []verdict.Verdict{verdict.Holds, verdict.Broken} {
+		notTested := strings.Join(Conclusion{Verdict: v}.notTested(), " ")
+		require.Equal(t, v == verdict.Holds, strings.Contains(notTested, "inside a script"), v)
+	}
+}
+
 func TestUnlockThatDoesNotRelease(t *testing.T) {
 	for lock, isForJobs := range map[string]bool{"keeps the key": true, "wrong script": false, "wrong script; ignores the error": false} {
 		c := concludeWithoutRules(sessionFor(t, lock))

@@ -120,7 +120,7 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and other sequences of calls."))
 	}
 	if c.Verdict == verdict.Holds { // only a pass can be mistaken for a promise
-		sentences = append(sentences, i18n.Text("Goroutines or threads that share one lock object."))
+		sentences = append(sentences, i18n.Text("Errors inside a script, and goroutines or threads sharing one lock object."))
 	}
 	if _, untried := c.sequenceScope(); untried != "" {
 		sentences = append(sentences, untried)

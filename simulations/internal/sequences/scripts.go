@@ -63,5 +63,5 @@ func (r *run) noteScripts(p *process, cmds []redis.Cmder, err error) bool {
 func withScriptAdvice(text string) string {
 	return i18n.Sprintf("%s. Redis replies NOSCRIPT because it has forgotten its scripts, as it does after a restart or a failover. "+
 		"Load the script again or send its text after that reply. In go-redis, Script.Run does that for you, "+
-		"but it cannot fall back to EVAL in a pipeline or a transaction, so use Script.Eval there", text)
+		"but in a pipeline it cannot fall back to EVAL, so use Script.Eval there", text)
 }

@@ -49,6 +49,9 @@
 // with a client that resends, and the last with a lock that sends EVALSHA. An Unlock that gets NOSCRIPT must reload the
 // script before it returns. A lock that leaves this to a later call is reported like one that never reloads it.
 //
+// READONLY and OOM fail a whole script, whereas Redis fails the write inside it. So a script passes even if it takes the
+// error that redis.pcall returns for a success.
+//
 // A holder never asks again with another TTL. So a reentrant lock passes even if an inner call with a shorter TTL cuts
 // the outer lease short.
 //

@@ -231,7 +231,7 @@ func TestAdviceFitsALockThatRunsItsScriptInAPipeline(t *testing.T) {
 	found, err := sequences.Replay(t, scriptedLock{release: inPipeline}.subject(), upTo(4), "Seq:a1.try,a1.unlock,a1.try,noscript")
 	require.NoError(t, err)
 	found.Require(t, verdict.Broken, judge.NoOrphan)
-	require.Regexp(t, `cannot fall back to EVAL in a pipeline.*use Script\.Eval`, found.Violation.Text)
+	require.Regexp(t, `in a pipeline it cannot fall back to EVAL.*use Script\.Eval`, found.Violation.Text)
 }
 
 func TestADelayDoesNotHideThatALockCannotWork(t *testing.T) {
