@@ -17,7 +17,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"README.md":                           "side-by-side code stage-comparison stage-verdicts article2-comparison",
 		"simulations/docs/articles.md":        "article-verdicts",
 		"simulations/docs/beyond.md":          "race sql sql beyond-verdicts diff",
-		"simulations/docs/choosing-a-lock.md": "code code code code code code code sql code shop-table",
+		"simulations/docs/choosing-a-lock.md": "code code code code code code sql code shop-table",
 		"simulations/docs/commands.md":        "commands optional-locks without-make",
 		"simulations/docs/judge-your-lock.md": "judge",
 		"simulations/docs/measurements.md":    "library-verdicts library-verdicts",
