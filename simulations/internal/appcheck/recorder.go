@@ -57,7 +57,7 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 		r.lines = mix(r.lines, *e.Callers)
 	}
 	if e.Callers != nil && e.Kind != trace.Sent && r.isDetailed() {
-		e.Source = r.origins.lineOf(r.x.processes[p.Index], stacktrace.Callers(e.Callers[:]))
+		e.Source = r.origins.lineOf(r.x.processes[p.Index], stacktrace.Callers(e.Callers[:]), isStep(&e))
 	}
 	r.trace = append(r.trace, e)
 	if e.Kind == trace.Crashed {
@@ -156,7 +156,7 @@ func (r *recorder) withSources() trace.Trace {
 		case isStep(e):
 			e.Source = stepLine(e.Callers[:])
 		default:
-			e.Source = sourceLine(stacktrace.Callers(e.Callers[:]))
+			e.Source = commandLine(stacktrace.Callers(e.Callers[:]), nil)
 		}
 	}
 	sim.NameScripts(r.trace)
