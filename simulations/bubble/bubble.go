@@ -150,7 +150,7 @@ func (r *run) finish(t *testing.T) error {
 
 // LockLine returns the line of the lock that made a call, "lock.go:71". callers is what runtime.Callers has stored there.
 func LockLine(callers []uintptr) string {
-	if at, found := frames.InLock(stacktrace.Callers(callers)); found {
+	if at, found := frames.InLock(slices.DeleteFunc(stacktrace.Callers(callers), frames.IsScriptHelper)); found {
 		return at.String()
 	}
 	return ""

@@ -85,3 +85,17 @@ func TestUnknownSourceCode(t *testing.T) {
 		require.Empty(t, r.Functions(), code)
 	}
 }
+
+// Stages 4 and 5 send most scripts through one helper, which says nothing about what the lock does.
+func TestSourceCodeIsTheLogicOfTheLock(t *testing.T) {
+	race, err := simulations.FindScenario("overrun", simulations.Scenarios())
+	require.NoError(t, err)
+	for _, lock := range simulations.Stages()[3:] {
+		var names []string
+		for _, function := range report.OfRace(race, lock, simulations.Play(t, race, lock)).Functions() {
+			require.Equal(t, "lock.go", function.File, lock.Name)
+			names = append(names, function.Name)
+		}
+		require.Contains(t, names, "request", lock.Name)
+	}
+}
