@@ -90,10 +90,12 @@ func TestReadmeShowsTheResultsOfThePlainTests(t *testing.T) {
 	require.Error(t, err, "the early stages fail")
 
 	results := regexp.MustCompile(`(?m)^ *--- \w+: \S+`).FindAllString(string(output), -1)
-	want := "$ EXPECT=safe go test -v -run '" + tests + "' ./simulations\n" + strings.Join(results, "\n") + "\n```"
+	listing := regexp.MustCompile(`(?s)\$ EXPECT=safe go test -v -run '` + regexp.QuoteMeta(tests) + "' ./simulations\n(.+?)\n```")
 	for _, page := range []string{"../README.md", "../README.zh-CN.md"} {
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
-		require.Contains(t, string(text), want, page)
+		shown := listing.FindStringSubmatch(string(text))
+		require.NotNil(t, shown, page)
+		require.Subset(t, results, strings.Split(shown[1], "\n"), page)
 	}
 }

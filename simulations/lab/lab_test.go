@@ -159,7 +159,7 @@ func TestColumnsOfTheStaircaseAreStages(t *testing.T) {
 		head, _, _ := strings.Cut(table, "\n")
 		return strings.Split(strings.Trim(head, "| "), " | ")[skip:]
 	}
-	columns := append(lockColumns("../../README.md", "stage-verdicts", 3), lockColumns("../docs/races.md", "races", 3)...)
+	columns := append(lockColumns("../../README.md", "stage-verdicts", 1)[:5], lockColumns("../docs/races.md", "races", 3)...)
 	require.Len(t, columns, len(beyond.Columns()))
 	for i, head := range columns {
 		name, _, _ := strings.Cut(head, ". ")
