@@ -64,7 +64,7 @@ test-redis:
 	@$(long-test) -count=1 -parallel 6 ./simulations/realredis
 
 soak:
-	@echo 'Killing random processes on a real server: this takes a minute ...' >&2
+	@echo 'Stress-testing stage 5 on a real server: this takes a minute ...' >&2
 	@$(COMPILE) -test ./simulations/realredis
 	@$(long-test) -count=1 -v -run '^TestSoak$$' ./simulations/realredis -args -soak 60s
 

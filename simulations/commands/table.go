@@ -39,7 +39,7 @@ var table = []Command{
 		Group: lessons, Name: "shop", Target: "shop", Args: []Arg{"HANDLER", "CASE", "SHOW"}, Endless: true,
 		Source:   AnySource,
 		Busy:     i18n.Mark("running the shop"),
-		Examples: []Example{{Help: i18n.Mark("use a lock; then payment and job"), inCourse: true}},
+		Examples: []Example{{Help: i18n.Mark("use a lock in a ticket shop"), inCourse: true}},
 	}, {
 		Group: lessons, Name: "payment", Target: "payment", Args: []Arg{"SHOW"}, Endless: true,
 		Source:   AnySource,
@@ -74,7 +74,7 @@ var table = []Command{
 	}, {
 		Group: exercises, Name: "reset", Target: "reset%", Args: []Arg{inTarget}, Required: 1,
 		Source:   Clone,
-		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("start again, and keep your files"), inCourse: true}},
+		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("start over and back up your files"), inCourse: true}},
 	}, {
 		Group: exercises, Name: "progress", Target: "progress", Endless: true,
 		Source:   Clone,
@@ -175,7 +175,7 @@ var table = []Command{
 	}, {
 		Group: tests, Target: "soak",
 		Examples: []Example{{
-			Help:        i18n.Mark("kill random processes: a minute"),
+			Help:        i18n.Mark("stress-test stage 5 (a minute)"),
 			WithoutMake: i18n.Mark("(not on Windows) `go test -tags long -count=1 -v -run TestSoak ./simulations/realredis -args -soak 60s`"),
 		}},
 	}, {

@@ -72,7 +72,7 @@ func (g *Game) introduction(s state) string {
 	goal, processes := g.goals(s.level)[s.goal], list(g.replay(s).processes(), i18n.TextIn("names", " and "))
 	if len(goal) > 1 {
 		return i18n.Sprintf("Processes %s share this lock, and you choose which one takes the next step. "+
-			"You win when the lock breaks one of %s (type ? to see what they mean). Type a move's letter and press Enter.",
+			"You win when the lock breaks a promise: %s (type ? to see what they mean). Type a move's letter and press Enter.",
 			processes, list(g.goalNames(s), i18n.TextIn("one of", " or ")))
 	}
 	return i18n.Sprintf("Processes %s share this lock, and you choose which one takes the next step. "+
