@@ -108,8 +108,12 @@ func (l *Lab) progress(arguments) error {
 		fmt.Fprintln(l.Out, strings.TrimRight(line, " "))
 		showBusy()
 	}
+	nextOwn, err := l.printSeatsProgress(ctx)
+	if err != nil {
+		return err
+	}
 	fmt.Fprintln(l.Out, "\n"+i18n.Text("This computer can build and test locks, so it is ready."))
-	_, err := fmt.Fprintln(l.Out, "\n"+i18n.Sprintf("Next: %s", cmp.Or(next, nextOptional, commands.Make("matrix"))))
+	_, err = fmt.Fprintln(l.Out, "\n"+i18n.Sprintf("Next: %s", cmp.Or(next, nextOwn, nextOptional, commands.Make("matrix"))))
 	return err
 }
 

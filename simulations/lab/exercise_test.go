@@ -183,7 +183,8 @@ func TestExerciseProgress(t *testing.T) {
 	require.Regexp(t, `(?m)^  open  3  compare and delete atomically  +gc-pause$`, text)
 	require.Contains(t, text, "Next: make exercise2\n")
 	require.Regexp(t, `(?m)^  open 11  a double click buys two tickets  +double-click$`, text)
-	require.Equal(t, len(workshop.All()), strings.Count(text, "open")+strings.Count(text, "done"))
+	require.Regexp(t, `(?m)^  (open|done)     write a test that catches a bug`, text)
+	require.Equal(t, len(workshop.All())+1, strings.Count(text, "open")+strings.Count(text, "done"))
 }
 
 // plain removes the marks that a terminal does not show.

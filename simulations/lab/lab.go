@@ -12,6 +12,8 @@
 // When one of the exercises 1 to 4 is solved, make next copies its files to the next one, with the new task at the top. It does
 // so only if that exercise is still its starter, and names the files that it replaces or removes.
 //
+// The task of the last lesson is a test and a fix. seats.go checks both with go test, and next_own.go prints the result.
+//
 // The reader's place is in the file .bookmark. Without it, make next goes on with the exercises that were changed, or after the
 // last lesson that was read. In a git clone, it also says if a starter or a finished stage was edited by mistake.
 //
@@ -66,6 +68,8 @@ type Lab struct {
 	fromMake      bool             // make has started the program
 	progressShown bool
 	built         *userlock.Together // locks that a test has built in advance; else nil
+
+	fakeSeats func(suffix string) seatsRun // replaces testSeats in a test; else nil
 }
 
 // run has the function of each command.

@@ -69,64 +69,6 @@ func (l *Lab) goOn(stage string, check checker) error {
 	return l.printEnding(ending)
 }
 
-// previewOwnLesson prints the last lesson, and leaves the bookmark alone, because no other command shows that lesson.
-func (l *Lab) previewOwnLesson() error {
-	if err := l.printOwnLesson(); err != nil {
-		return err
-	}
-	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To continue from there: `%s`", commands.Make("next")))
-}
-
-// printOwnTask prints the last lesson up to its task, and returns the rest.
-func (l *Lab) printOwnTask() (solution string, err error) {
-	problem, solution, err := l.guidedLesson(ownLesson, false)
-	if err != nil {
-		return "", err
-	}
-	introduction := section.Split(problem, 2)[0]
-	if err := l.print(introduction); err != nil {
-		return "", err
-	}
-	return solution, l.printSections(problem)
-}
-
-// printOwnLesson prints all of the last lesson, for when no bookmark can lead to its solution. A terminal asks before that.
-func (l *Lab) printOwnLesson() error {
-	solution, err := l.printOwnTask()
-	if err != nil {
-		return err
-	}
-	fmt.Fprintln(l.Out)
-	if l.pager != nil {
-		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
-	}
-	return l.printSections(solution)
-}
-
-// beginOwnLesson prints the last lesson up to its task, and leaves the solution to the next visit.
-func (v *visit) beginOwnLesson() (ending string, err error) {
-	if v.unsaved != nil { // the next visit would begin here again
-		return courseSummary(), v.printOwnLesson()
-	}
-	if _, err := v.printOwnTask(); err != nil {
-		return "", err
-	}
-	v.advance()
-	return i18n.Sprintf("When you are done, see the solution: `%s`", v.command()), nil
-}
-
-// finishOwnLesson prints the solution of the last lesson.
-func (v *visit) finishOwnLesson() (ending string, err error) {
-	_, solution, err := v.guidedLesson(ownLesson, true)
-	if err != nil {
-		return "", err
-	}
-	if err := v.printSections(solution); err != nil {
-		return "", err
-	}
-	return v.endLesson(), nil
-}
-
 func (v *visit) saveBookmark() { v.unsaved = bookmark{next: v.stops[0].name}.save(v.Root) }
 
 // advance moves the bookmark past a stop that has been printed, unless the reader has quit before its end.

@@ -31,7 +31,7 @@ const (
 	ownLesson     = "own"
 )
 
-// solutionStop follows the task of the last lesson, which the lab does not check.
+// solutionStop checks the task of the last lesson and then shows its solution.
 const solutionStop = "solution " + ownLesson
 
 // endStop is the name of the last stop.

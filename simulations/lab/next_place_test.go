@@ -184,13 +184,6 @@ func TestOwnLessonTakesTwoVisits(t *testing.T) {
 		require.NotContains(t, solution, "func consume")
 		require.Equal(t, endStop, readBookmark(l.Root).next)
 		require.Empty(t, l.checked)
-
-		l.out.Reset()
-		l.Out, l.pager = l.out, nil
-		stuck := &visit{Lab: l.Lab, unsaved: os.ErrPermission}
-		_, err := stuck.beginOwnLesson()
-		require.NoError(t, err)
-		require.Contains(t, l.out.String(), "tx.take", "without a bookmark, one visit shows both parts")
 	})
 }
 

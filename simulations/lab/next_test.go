@@ -19,7 +19,8 @@ import (
 	"redislocklab/simulations/workshop"
 )
 
-// learner takes the course in a copy of the lab. Its check builds nothing: it accepts only the answer.
+// learner takes the course in a copy of the lab. Its check builds nothing: it accepts only the answer,
+// and the last lesson's task counts as solved.
 type learner struct {
 	testLab
 	checked  []int
@@ -43,7 +44,9 @@ func newLearner(t *testing.T, lab testLab) *learner {
 		require.NoError(t, err)
 	}
 	lab.T, lab.Root, lab.notesLessons = t, root, true
-	return &learner{testLab: lab, unsolved: verdict.Broken}
+	l := &learner{testLab: lab, unsolved: verdict.Broken}
+	l.fakeSeats = seatsWith("pass", "fail", "pass")
+	return l
 }
 
 func (l *learner) check(e workshop.Exercise, _ workshop.Request) (userlock.Judged, error) {

@@ -1,0 +1,141 @@
+package lab
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/i18n"
+)
+
+// previewOwnLesson prints the last lesson, and leaves the bookmark alone, because no other command shows that lesson.
+func (l *Lab) previewOwnLesson() error {
+	if err := l.printOwnLesson(); err != nil {
+		return err
+	}
+	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To continue from there: `%s`", commands.Make("next")))
+}
+
+// printOwnTask prints the last lesson up to its task, and returns the rest.
+func (l *Lab) printOwnTask() (solution string, err error) {
+	problem, solution, err := l.guidedLesson(ownLesson, false)
+	if err != nil {
+		return "", err
+	}
+	introduction := section.Split(problem, 2)[0]
+	if err := l.print(introduction); err != nil {
+		return "", err
+	}
+	return solution, l.printSections(problem)
+}
+
+// printOwnLesson prints all of the last lesson, without a check. A terminal asks before the solution.
+func (l *Lab) printOwnLesson() error {
+	solution, err := l.printOwnTask()
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(l.Out)
+	if l.pager != nil {
+		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
+	}
+	return l.printSections(solution)
+}
+
+// beginOwnLesson prints the last lesson up to its task, and leaves the check to the next visit.
+func (v *visit) beginOwnLesson() (ending string, err error) {
+	if _, err := v.printOwnTask(); err != nil || v.hasQuit() {
+		return "", err
+	}
+	v.advance()
+	if v.unsaved != nil { // the next visit would begin here again
+		v.pause()
+		fmt.Fprintln(v.Out)
+		return v.finishOwnLesson()
+	}
+	return i18n.Sprintf("Your turn: edit `%s`, then run `%s`", v.path(buyersFile), v.command()), nil
+}
+
+// seatsOutputLines leaves room for a failing run, but not for the stacks of all goroutines.
+const seatsOutputLines = 40
+
+// finishOwnLesson checks the task of the last lesson and prints its solution. If a step is missing, it prints the output of
+// go test and its own ending instead, and returns an exit status.
+func (v *visit) finishOwnLesson() (ending string, err error) {
+	if v.hasQuit() {
+		return "", nil
+	}
+	v.showBusy(i18n.Text("building and running your tests"))
+	ctx, stop := interruptible()
+	state, output, err := v.checkSeats(ctx)
+	stop()
+	if err != nil {
+		return "", err
+	}
+	_, advice := v.describeSeats(state)
+	if !state.done() {
+		fmt.Fprint(v.Out, beginning(evidence, 0, output).text(seatsOutputLines))
+		advice += " " + i18n.Sprintf("The solution is in `%s`.", v.path(i18n.Text("simulations/docs/your-own-code.md")))
+		if err := v.printEnding(advice + " " + i18n.Sprintf("To check again: `%s`", v.command())); err != nil {
+			return "", err
+		}
+		return "", exitStatus(1)
+	}
+	if err := v.print(advice + "\n\n"); err != nil {
+		return "", err
+	}
+	_, solution, err := v.guidedLesson(ownLesson, true)
+	if err != nil {
+		return "", err
+	}
+	if err := v.printSections(solution); err != nil {
+		return "", err
+	}
+	return v.endLesson(), nil
+}
+
+// describeSeats returns the missing step in a few words for make progress, and in Markdown for make next.
+func (l *Lab) describeSeats(state seatsState) (step, advice string) {
+	buyers, book := l.path(buyersFile), l.path(bookFile)
+	switch state {
+	case seatsNotBuilt:
+		return i18n.Text("does not compile"), i18n.Text("Your tests don't compile, so fix the errors above first.")
+	case seatsAborted:
+		return i18n.Text("panic or timeout"), i18n.Text("The tests panicked or timed out, which doesn't count as catching the bug. " +
+			"Let them finish, and report the bug with `run.Errorf`.")
+	case seatsSkipped:
+		return i18n.Text("test is skipped"), i18n.Sprintf("Your test is skipped. Remove the `t.Skip` from `%s` and follow the other TODOs there.", buyers)
+	case seatsMissed:
+		return i18n.Text("misses the bug"), i18n.Sprintf("No test catches the bug in the original `book` yet. "+
+			"In `%s`, let two buyers book, and fail the run if they get too many seats.", buyers)
+	case seatsFalseAlarm:
+		return i18n.Text("test is wrong"), i18n.Sprintf("Your test fails even with a correct `book`, as shown above. "+
+			"Change `%s` so that it fails only if too many seats are booked.", buyers)
+	case seatsFailing:
+		return i18n.Text("a test fails"), i18n.Sprintf("Now fix the bug in `%s` so that all tests pass.", book)
+	case seatsUnchecked:
+		return "", i18n.Text("All tests pass. Your test needs your own `book_test.go`, so the lab could not check whether it catches the original bug.")
+	default:
+		return "", i18n.Text("The task is solved: your test catches the original bug, and all tests pass with your fix.")
+	}
+}
+
+// printSeatsProgress prints the last lesson's part of make progress. It returns the command for its task, or "" if that is done.
+func (l *Lab) printSeatsProgress(ctx context.Context) (next string, err error) {
+	state, _, err := l.checkSeats(ctx)
+	if err != nil {
+		return "", err
+	}
+	step, _ := l.describeSeats(state)
+	line := fmt.Sprintf("  %s     %s%s", drawing.Pad(4, doneOrOpen(state.done())), drawing.Pad(49, i18n.Text("write a test that catches a bug, then fix it")), step)
+	fmt.Fprint(l.Out, "\n"+i18n.Text("Your own code")+"\n\n"+strings.TrimRight(line, " ")+"\n")
+	switch {
+	case state.done():
+		return "", nil
+	case readBookmark(l.Root).next == solutionStop:
+		return commands.Make("next"), nil
+	}
+	return commands.Make("next", ownLesson), nil
+}
