@@ -1,6 +1,9 @@
 // Package blocking implements stage 4, in which Lock waits until it acquires
-// the lock or its context is done (article 3). Start reading at the loop in
-// wait, in lock.go.
+// the lock or its context is done (article 3).
+//
+// This package is the hardened version of the short lock that lesson 4 teaches,
+// simulations/internal/waiters/waking.go. Read that one first, and then the
+// loop in wait, in lock.go.
 //
 // # The queue
 //
@@ -38,10 +41,10 @@
 // a Cluster is moving that slot to another node, it refuses the script with
 // TRYAGAIN, and run retries for up to one TTL (see cluster.go).
 //
-// After a failover, the Cluster client in go-redis 9.22 keeps sending commands
-// to the dead primary for up to a minute, so set ClusterStateReloadInterval to
-// one second. Lock retries after CLUSTERDOWN for as long as it does after a
-// network error.
+// After a failover, the Cluster client in go-redis 9.22 and 9.23 keeps sending
+// commands to the dead primary for up to a minute, so set
+// ClusterStateReloadInterval to one second. Lock retries after CLUSTERDOWN for
+// as long as it does after a network error.
 //
 // The Cluster client resends a command up to MaxRedirects times, even if
 // MaxRetries is -1. Do not set MaxRedirects to -1, or the client will not find

@@ -114,6 +114,7 @@ var ErrLost = errors.New("lock: lost, the lease could not be kept")
 //
 // Give locks their own client, with go-redis's default options. If other
 // commands keep all of a client's connections busy, it cannot release a lock.
+// On a Cluster, also set ClusterStateReloadInterval to one second (see doc.go).
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
@@ -143,9 +144,9 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // gives up immediately.
 //
 // A request can take as long as the client's timeouts allow, which by default
-// is five seconds or more. If ctx is cancelled after a failed request, Lock
-// joins both errors. It returns ErrLost if the process is paused just before
-// Lock returns and the lease expires in the meantime.
+// is five seconds or more. If ctx is done after a failed request, Lock joins
+// both errors. It returns ErrLost if the process is paused just before Lock
+// returns and the lease expires in the meantime.
 //
 // If Lock gives up or acquires the lock after ctx is done, it tries once to
 // release the key. If that release is lost or overtaken on the network, the key

@@ -26,14 +26,14 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/test-your-code.md":  "code code code",
 		"simulations/docs/why-a-lock.md":      "shop-run sql shop-run",
 		"simulations/docs/your-own-code.md":   "sql code sql code code code code",
-		"simulations/shop/README.md":          "code shop-exercises sql code shop-run shop-run",
+		"simulations/shop/README.md":          "code shop-exercises starter-run sql code shop-run shop-run",
 		"simulations/shop/job.md":             "code starter-run code",
 		"simulations/shop/payment.md":         "code starter-run code sql sql",
 		"stage1_setnx/README.md":              "code code race code race",
 		"stage2_owner_token/README.md":        "code race code race code",
 		"stage3_lua/README.md":                "code race code code race",
 		"stage4_blocking/README.md":           "code code race code code race race",
-		"stage5_renewal/README.md":            "code race code code race code code code race",
+		"stage5_renewal/README.md":            "code race code code race code code race code",
 	}
 	for path, blocks := range want {
 		text, err := os.ReadFile(filepath.Join("../..", path))

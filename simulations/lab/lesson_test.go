@@ -35,7 +35,7 @@ func TestLessonHasTwoParts(t *testing.T) {
 func TestLessonsAskBeforeTheyAnswer(t *testing.T) {
 	lab := newLab(t)
 	question := regexp.MustCompile(`\n\*[^*]+[?？]\*\n(?:.*\n)*?` + ownCommand +
-		`.*make exercise\d.*make stage\d SHOW=change.*\n\n` + regexp.QuoteMeta(yourTurn))
+		`.*make exercise\d.*make stage\d SHOW=change.*\n<!-- browser -->\n.*\n\n` + regexp.QuoteMeta(yourTurn))
 	lessons, err := filepath.Glob(filepath.Join(lab.Root, "stage*", "README*.md"))
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, len(lessons), 5)
@@ -69,6 +69,29 @@ func TestLessonsInABrowser(t *testing.T) {
 				require.NoError(t, err)
 				require.Contains(t, unfolded, "]("+filepath.ToSlash(link)+")", lesson)
 			}
+		}
+	}
+}
+
+// In a browser, no command names the file to edit or prints the hints, so the lesson links to both before its solution.
+func TestLessonsLinkToTheirExercises(t *testing.T) {
+	root := newLab(t).Root
+	for _, e := range workshop.All() {
+		if e.Optional {
+			continue
+		}
+		page := "README"
+		if lesson := e.Lesson(); lesson == paymentLesson || lesson == jobLesson {
+			page = lesson
+		}
+		for _, ending := range []string{".md", ".zh-CN.md"} {
+			text, err := os.ReadFile(filepath.Join(root, filepath.Dir(e.Folder), page+ending))
+			require.NoError(t, err)
+			problem, _, _ := strings.Cut(string(text), yourTurn)
+			for _, file := range []string{e.File(), "hints" + ending} {
+				require.Contains(t, problem, "]("+filepath.Base(e.Folder)+"/"+file+")", "exercise %d", e.Number)
+			}
+			require.NotContains(t, problem, "waking.go", "that is the solution of exercise 4")
 		}
 	}
 }

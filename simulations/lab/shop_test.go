@@ -26,15 +26,21 @@ func TestStage0(t *testing.T) {
 }
 
 func TestShopLessons(t *testing.T) {
-	for lesson, exercise := range map[string]string{"shop": "10", paymentLesson: "15", jobLesson: "16"} {
+	for lesson, c := range map[string]struct{ page, exercise string }{
+		shopLesson:    {"README.md", "10"},
+		paymentLesson: {"payment.md", "15"},
+		jobLesson:     {"job.md", "16"},
+	} {
 		t.Run(lesson, func(t *testing.T) {
-			if lesson == jobLesson && !testlevel.IsLong() { // without the run of the starter, which takes seconds to build
-				text, err := newLab(t).lessonText("simulations/shop", lesson+".md", true)
+			if lesson != paymentLesson && !testlevel.IsLong() { // without the run of the starter, which takes seconds to build
+				text, err := newLab(t).lessonText("simulations/shop", c.page, true)
 				require.NoError(t, err)
-				require.Contains(t, text, "make exercise"+exercise)
+				require.Contains(t, text, "make exercise"+c.exercise)
 				return
 			}
-			require.Contains(t, newLab(t).run(nil, lesson), "make exercise"+exercise)
+			text := newLab(t).run(nil, lesson)
+			requireReadable(t, text)
+			require.Regexp(t, `(?s)handler\.go:\d+.*make exercise`+c.exercise, text, "the starter's run comes before the task")
 		})
 	}
 }
