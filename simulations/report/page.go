@@ -192,7 +192,7 @@ var lessons = []struct {
 		i18n.Mark("A's lease expires and B acquires the lock. A then deletes B's key."),
 		i18n.Mark("The key stores its owner's token. A finds B's token and leaves the key alone."),
 	}, {
-		"gc-pause", i18n.Mark("Process A deletes process B's lock because its check and its DEL are separate commands."),
+		"gc-pause", i18n.Mark("A deletes B's lock because the check and the DEL are separate commands."),
 		"stage2_owner_token", "stage3_lua",
 		i18n.Mark("While A is paused between GET and DEL, its lease expires and B gets the lock."),
 		i18n.Mark("One script checks and deletes atomically, so B keeps its lock."),
@@ -200,7 +200,7 @@ var lessons = []struct {
 		"wait-budget", i18n.Mark("B misses its timeout because its lock only counts the sleeps between attempts."),
 		"article3/block-budget", "stage4_blocking",
 		i18n.Mark("B's timeout is one second, but the time spent on commands isn't counted."),
-		i18n.Mark("The context's deadline covers the whole wait, so B gives up after one second."),
+		i18n.Mark("The context's deadline covers the whole wait, so B gives up after one second. A request that is still in flight acquires the lock, but B releases it in the background, so C can get it."),
 	}, {
 		"overrun", i18n.Mark("A and B work at the same time because A's work outlasts its lease."),
 		"stage4_blocking", "stage5_renewal",

@@ -91,7 +91,7 @@ function showHighlight({ shown = [] }) {
 function showStatus(view, divergence) {
   const { shown, rows, current } = view;
   const position = [localize('Step %s of %s.', current, rows.length)];
-  if (divergence >= 0 && divergence < current) position.push(localize('The runs first differ at step %s.', divergence + 1));
+  if (divergence >= 0 && divergence < current) position.push(localize('The outcomes first differ at step %s.', divergence + 1));
   const texts = shown.map((run, side) => shown.length > 1 ? localize('%s: %s', run.name, describe(view, side)) : describe(view, side));
   const parts = [position.join(' '), ...texts].map(textContent => Object.assign(document.createElement('span'), { textContent }));
   byID('status').replaceChildren(...parts.flatMap(part => [' ', part]).slice(1));

@@ -176,7 +176,7 @@ func TestDivergenceIsMarked(t *testing.T) {
 		c.open(file, fmt.Sprintf("race=gc-pause&lock=stage2_owner_token&beside=stage3_lua&step=%d", step))
 		labels := run[int](c, `[...document.querySelectorAll('.part')].filter(label => label.getClientRects().length > 0).length`)
 		require.Equal(t, map[int]int{8: 0, 9: 2}[step], labels)
-		require.Equal(t, step == 9, strings.Contains(run[view](c, readView).Status, "The runs first differ at step 9."))
+		require.Equal(t, step == 9, strings.Contains(run[view](c, readView).Status, "The outcomes first differ at step 9."))
 	}
 }
 

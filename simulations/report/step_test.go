@@ -66,7 +66,7 @@ func TestThePageOpensAtTheStepThatItHighlights(t *testing.T) {
 func TestTheStatusLineIsInPlainWords(t *testing.T) {
 	c, file, page := startLab(t)
 	c.open(file, gcPauseBeside)
-	require.Equal(t, "Step 9 of 13. The runs first differ at step 9. "+
+	require.Equal(t, "Step 9 of 13. The outcomes first differ at step 9. "+
 		"stage2_owner_token: At 12s, A sends DEL to Redis, and the result is “1”. "+
 		"This breaks a promise: "+page.Highlights[2].Runs[0].Violation.Text+". The lock is free. "+
 		"stage3_lua: At 12s, A sends unlock.lua to Redis, and the result is “not ours”. B holds the lock.",
