@@ -24,6 +24,9 @@ import (
 // transcriptLines is enough for the call that fails a rule, and the two calls before it.
 const transcriptLines = 7
 
+// shownName replaces the lock's name. It must not look like a placeholder, or a key without its prefix would look right.
+const shownName = "stock"
+
 // earlierCalls is how many results of calls are kept from before these lines.
 const earlierCalls = 5
 
@@ -32,12 +35,13 @@ type transcript struct {
 	name  string // of the lock
 	start time.Time
 
-	mu      sync.Mutex
-	lines   []line
-	omitted bool   // there were earlier lines
-	earlier []line // the last ends of calls among them
-	running []call
-	latest  time.Duration // the time of the last line, or of the last call
+	mu       sync.Mutex
+	lines    []line
+	omitted  bool   // there were earlier lines
+	earlier  []line // the last ends of calls among them
+	running  []call
+	commands map[string]int // how many each process has sent
+	latest   time.Duration  // the time of the last line, or of the last call
 }
 
 type call struct{ process, method string }
@@ -57,6 +61,12 @@ func (t *transcript) add(process string, l line) {
 	t.latest = time.Since(t.start)
 	l.text = t.format(process, l.text)
 	t.lines = append(t.lines, l)
+	if !l.endsCall {
+		if t.commands == nil {
+			t.commands = map[string]int{}
+		}
+		t.commands[process]++
+	}
 	if len(t.lines) <= transcriptLines {
 		return
 	}
@@ -65,6 +75,12 @@ func (t *transcript) add(process string, l line) {
 		t.earlier = t.earlier[max(0, len(t.earlier)-earlierCalls):]
 	}
 	t.lines, t.omitted = t.lines[1:], true
+}
+
+func (t *transcript) commandsOf(process string) int {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.commands[process]
 }
 
 func (t *transcript) format(process, text string) string {
@@ -98,7 +114,7 @@ func (t *transcript) join(before, after []line) string {
 	}
 	text := ""
 	for _, l := range slices.Concat(before, gap, t.lines, after) {
-		text += strings.ReplaceAll(l.text, t.name, "name")
+		text += strings.ReplaceAll(l.text, t.name, shownName)
 	}
 	tokens := token.InText(text, "")
 	slices.SortStableFunc(tokens, func(a, b string) int { return strings.Index(text, a) - strings.Index(text, b) })

@@ -7,7 +7,7 @@ const deleteIfOurs = `l.client.Eval(ctx, "if redis.call('GET', KEYS[1]) == ARGV[
 var beginners = []answer{
 	{
 		exercise: 1, name: "a Duration as PX", breaks: "the contract", advice: "nanoseconds",
-		transcript: "A    SET lock:{name} held NX PX 5000000000 (time.Duration) -> OK\n",
+		transcript: "A    SET lock:{stock} held NX PX 5000000000 (time.Duration) -> OK\n",
 		edits: []edit{{setnxAndExpire, `err := l.client.Do(ctx, "SET", key(l.name), "held", "NX", "PX", ttl).Err()
 	if err == redis.Nil {
 		return false, nil
@@ -15,9 +15,22 @@ var beginners = []answer{
 	l.held = err == nil
 `}},
 	}, {
+		exercise: 1, name: "OK read as a bool", breaks: "the contract", rule: "A free lock can be acquired", story: `parsing "OK"`,
+		edits: []edit{{setnxAndExpire, `taken, err := l.client.Do(ctx, "SET", key(l.name), "held", "NX", "PX", ttl.Milliseconds()).Bool()
+	if err == redis.Nil {
+		return false, nil
+	}
+	l.held = taken
+`}},
+	}, {
+		exercise: 1, name: "a key without a TTL", breaks: "the contract", story: "got a key without a TTL",
+		edits: []edit{{setnxAndExpire, `taken, err := l.client.SetNX(ctx, key(l.name), "held", ttl.Truncate(time.Second)).Result()
+	l.held = taken
+`}},
+	}, {
 		exercise: 2, name: "a forgotten redis.Nil", breaks: "the contract", advice: "errors.Is(err, redis.Nil)",
 		story:      `Unlock after the end of the lease: expected ErrNotHeld, got the error "redis: nil"`,
-		transcript: "1.1s A    GET lock:{name} -> nil\n  1.1s A    Unlock() = \"redis: nil\"\n",
+		transcript: "1.1s A    GET lock:{stock} -> nil\n  1.1s A    Unlock() = \"redis: nil\"\n",
 		edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"), edit{"\t\"errors\"\n", ""},
 			edit{plainDelete, getCompareDel + "if err != nil {\nreturn err\n}\n"}),
 	}, {
@@ -38,14 +51,14 @@ var beginners = []answer{
 		},
 	}, {
 		exercise: 3, name: "the first argument at 0", breaks: "the contract", advice: "Lua indexes start at 1",
-		transcript: "A    EVAL KEYS[1] = lock:{name} ARGV[1] = <token1> -> 0\n",
+		transcript: "A    EVAL KEYS[1] = lock:{stock} ARGV[1] = <token1> -> 0\n",
 		edits: []edit{
 			{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{key(l.name)}, l.token).Int64()\n"},
 			{"ARGV[1]", "ARGV[0]"},
 		},
 	}, {
 		exercise: 3, name: "the name as the key", breaks: "the contract",
-		transcript: "A    EVAL KEYS[1] = name ARGV[1] = <token1> -> 0\n",
+		transcript: "A    EVAL KEYS[1] = stock ARGV[1] = <token1> -> 0\n",
 		edits:      []edit{{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{l.name}, l.token).Int64()\n"}},
 	}, {
 		exercise: 3, name: "prints in a rule", breaks: "the contract", rule: "one character differs", onlyPrinted: "unlock",
