@@ -38,13 +38,13 @@ var (
 	promiseColumn = column{i18n.Mark("promise"), func(race world.Scenario) string { return string(race.About) }}
 )
 
-// stageVerdicts is a table of the races on the five stages. The verdicts come before the texts, so that a phone shows them.
+// stageVerdicts is a table of the races on the five stages. The verdicts come first, under plain numbers, so that all
+// five fit on a phone.
 func (g *Generator) stageVerdicts([]string) (string, error) {
 	rows := g.verdicts(symbol, simulations.Scenarios(), simulations.Stages(), summaryColumn, costColumn)
 	for i, row := range rows {
 		rows[i] = slices.Concat(row[:1], row[3:], row[1:3])
 	}
-	copy(rows[0][1:], stageHeads())
 	return markdownTable(rows), nil
 }
 

@@ -162,8 +162,7 @@ func TestColumnsOfTheStaircaseAreStages(t *testing.T) {
 	columns := append(lockColumns("../../README.md", "stage-verdicts", 1)[:5], lockColumns("../docs/races.md", "races", 3)...)
 	require.Len(t, columns, len(beyond.Columns()))
 	for i, head := range columns {
-		name, _, _ := strings.Cut(head, ". ")
-		require.Contains(t, newLab(t).run(nil, "race", "crash-before-expire", name), "crash-before-expire on "+beyond.Columns()[i].Name)
+		require.Contains(t, newLab(t).run(nil, "race", "crash-before-expire", head), "crash-before-expire on "+beyond.Columns()[i].Name)
 	}
 }
 
