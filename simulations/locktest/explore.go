@@ -62,6 +62,9 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	if s.schedule != "" && exceedsMaxPause(result, s.Bounds) {
 		t.Log(drawing.Fill(logColumns, i18n.Sprintf(replaysLongPause, s.MaxPause)))
 	}
+	if result.Aborted { // the last lesson does not count that as catching its bug
+		t.Attr(appcheck.AbortedAttribute, "true")
+	}
 	switch {
 	case err != nil:
 		t.Fatal(i18n.Sprintf(cannotExplore, err))

@@ -53,6 +53,9 @@ func (e *exploration) executeAndFollow(p plan) (*execution, error) {
 		if err != nil || x.failedOuterTest {
 			return x, err
 		}
+		if x.failure != "" { // the few runs that confirm it must not be cut off
+			defer e.liftDeadline()()
+		}
 		if err := e.lookBeforeAssertions(x); err != nil {
 			return nil, err
 		}

@@ -24,3 +24,10 @@ func (e *exploration) endOfSpareTime(start time.Time) time.Time {
 	}
 	return start.Add(max(0, e.bounds.Deadline.Sub(start)) / 10)
 }
+
+// liftDeadline lets runs begin at any time until restore is called.
+func (e *exploration) liftDeadline() (restore func()) {
+	deadline := e.bounds.Deadline
+	e.bounds.Deadline = time.Time{}
+	return func() { e.bounds.Deadline = deadline }
+}

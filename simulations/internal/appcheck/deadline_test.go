@@ -23,24 +23,24 @@ func TestNoRunBeginsAfterTheDeadline(t *testing.T) {
 	for name, program := range map[string]Program{"passes": processes(loopsOverKeys, takesSteps(1)), "fails": lastTicket(2, sell)} {
 		for _, sample := range []time.Duration{0, time.Hour} {
 			reported := false
-			for last := 1; last <= 60; last += testlevel.Choose(7, 1) {
+			for last := 1; last <= testlevel.Choose(30, 60); last += testlevel.Choose(7, 1) {
 				var e *exploration
-				calls := 0
+				calls, found := 0, false
 				e = newExploration(t, func(run *Run) {
-					if calls++; calls == last {
+					if calls++; calls >= last {
 						e.bounds.Deadline = time.Unix(1, 0)
 					}
+					defer func() { found = found || run.x.failed() }()
 					program(run)
 				}, sampling(DefaultBounds(), sample), facts{})
-				err := e.searchRepeatedly()
-				found := e.simplest != nil
-				result, err := e.conclude(err)
+				result, err := e.conclude(e.searchRepeatedly())
 				require.NoError(t, err)
-				require.LessOrEqual(t, calls, last, name)
+				// A failing run still gets its probe, and one more run follows if the end of a probe undoes this test's change.
+				require.True(t, calls <= last || (found && calls <= last+2), "%s: %d calls instead of %d", name, calls, last)
 				require.Equal(t, found, result.Failure != "", "a known failure is reported")
 				require.True(t, found || !result.Covers(e.bounds), "%s: a pass after %d calls", name, calls)
 				require.NotContains(t, result.Schedule, schedule.RetrySuffix)
-				reported = reported || (found && calls == last)
+				reported = reported || (found && calls >= last)
 			}
 			require.Equal(t, name == "fails", reported, name)
 		}
@@ -80,7 +80,8 @@ func TestExtraRunsLeaveTimeForOtherTests(t *testing.T) {
 	result, err := ExploreObserved(t, processes(takesSteps(2)), bounds, func(Result) { time.Sleep(left / 50) })
 	require.NoError(t, err)
 	require.True(t, result.Covers(bounds))
-	require.Less(t, result.Runs, 10)
+	require.Less(t, time.Until(bounds.Deadline), left*9/10)
+	require.Greater(t, time.Until(bounds.Deadline), left/2)
 }
 
 func TestObserverLearnsOfAFailure(t *testing.T) {

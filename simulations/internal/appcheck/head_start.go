@@ -15,32 +15,29 @@ const (
 	headStartsAfter = 2000 // steps of a search, so that a small one still reports its simplest failure
 )
 
-// tryHeadStarts executes one run for each length of the head start, unless it has done so before. These runs only count
-// if they fail, so they change neither the search nor the random runs.
-func (e *exploration) tryHeadStarts() error {
+func (e *exploration) needsHeadStart() bool { return e.headStarts < maxHeadStart && e.simplest == nil }
+
+// tryHeadStart executes the run with the next longer head start. It counts only if it fails, so it changes neither the
+// search nor the random runs.
+func (e *exploration) tryHeadStart() error {
 	steps := e.steps
-	for e.headStarts < maxHeadStart {
-		e.headStarts++
-		x, err := e.executeAndFollow(plan{route: &route{headStart: e.headStarts}})
-		if err != nil {
-			return err
-		}
-		if x.failure != "" {
-			return e.keepFailure(x)
-		}
+	e.headStarts++
+	x, err := e.executeAndFollow(plan{route: &route{headStart: e.headStarts}})
+	if err == nil && x.failure != "" {
+		return e.keepFailure(x)
 	}
 	e.steps = steps
-	return nil
+	return err
 }
 
 // headStartDetours returns the detour to the first process that can take a step and has not yet had its head start.
 func (r *router) headStartDetours(choices []search.Choice) []detour {
 	for _, p := range r.x.processes {
 		i := slices.IndexFunc(choices, func(c search.Choice) bool { return c.Step == p.Name })
-		switch {
-		case i < 0 || p.StepsTaken() >= r.x.plan.route.headStart:
+		if i < 0 || r.headSteps[p.Index] >= r.x.plan.route.headStart {
 			continue
-		case i == 0:
+		}
+		if r.headSteps[p.Index]++; i == 0 {
 			return nil
 		}
 		return []detour{{r.placeOf(choices[0].Step), p.Name}}

@@ -57,7 +57,9 @@ func TestHeadStartsRespectThePreemptions(t *testing.T) {
 		bounds := DefaultBounds()
 		bounds.Preemptions = preemptions
 		e := newExploration(t, ring(4, 0), bounds, facts{})
-		require.NoError(t, e.tryHeadStarts())
+		for e.needsHeadStart() {
+			require.NoError(t, e.tryHeadStart())
+		}
 		require.Equal(t, fails, e.simplest != nil, preemptions)
 	}
 }

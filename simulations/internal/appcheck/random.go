@@ -39,16 +39,16 @@ func (e *exploration) sample() error {
 	return nil
 }
 
-// sampleOnce tries the next random run. The head starts follow the first one.
+// sampleOnce tries the next run of a sample. The head starts follow the first random run.
 func (e *exploration) sampleOnce() error {
+	if e.randomRuns > 0 && e.needsHeadStart() {
+		return e.tryHeadStart()
+	}
 	x, err := e.tryRandomRun()
 	if err != nil || x.failure != "" {
 		return err
 	}
-	if err := e.checkSampleRepeats(x); err != nil {
-		return err
-	}
-	return e.tryHeadStarts()
+	return e.checkSampleRepeats(x)
 }
 
 // checkSampleRepeats requires that the first run repeats. A later one may differ because of a select, so the first few
@@ -76,7 +76,9 @@ func (e *exploration) addRandomRuns() (found bool, err error) {
 	}
 	s := e.sampler
 	s.seeded, s.observe = e.seeded, e.observe
-	err = s.tryHeadStarts()
+	for err == nil && s.needsHeadStart() {
+		err = s.tryHeadStart()
+	}
 	for err == nil && s.simplest == nil && e.steps >= randomRunsAfter && s.steps < e.steps/stepsPerRandomStep {
 		_, err = s.tryRandomRun()
 	}

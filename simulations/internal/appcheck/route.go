@@ -7,6 +7,7 @@ import (
 
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/internal/search"
+	"redislocklab/simulations/internal/sim"
 )
 
 // A schedule loses its meaning when one of its steps is removed, because all later letters then refer to other steps.
@@ -50,6 +51,8 @@ type router struct {
 	visits map[string]int // by the name of a place
 	cost   int            // of the faults and pauses so far
 	last   place          // of the latest step
+
+	headSteps [sim.MaxProcesses]int // that each process has taken of its head start
 }
 
 func newRouter(x *execution, r route) router {
