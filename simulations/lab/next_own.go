@@ -77,8 +77,9 @@ func (v *visit) finishOwnLesson() (ending string, err error) {
 	_, advice := v.describeSeats(state)
 	if !state.done() {
 		fmt.Fprint(v.Out, beginning(evidence, 0, output).text(seatsOutputLines))
-		advice += " " + i18n.Sprintf("The solution is in `%s`.", v.path(i18n.Text("simulations/docs/your-own-code.md")))
-		if err := v.printEnding(advice + " " + i18n.Sprintf("To check again: `%s`", v.command())); err != nil {
+		page := v.path(i18n.Text("simulations/docs/your-own-code.md"))
+		advice += "\n\n" + i18n.Sprintf("If you are stuck, the solution is in `%s`. To check again: `%s`", page, v.command())
+		if err := v.printEnding(advice); err != nil {
 			return "", err
 		}
 		return "", exitStatus(1)
@@ -109,12 +110,15 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 		return i18n.Text("test is skipped"), i18n.Sprintf("Your test is skipped. Remove the `t.Skip` from `%s` and follow the other TODOs there.", buyers)
 	case seatsMissed:
 		return i18n.Text("misses the bug"), i18n.Sprintf("No test catches the bug in the original `book` yet. "+
-			"In `%s`, let two buyers book, and fail the run if they get too many seats.", buyers)
+			"In `%s`, let two buyers book, and call `run.Errorf` if they get too many seats.", buyers)
 	case seatsFalseAlarm:
-		return i18n.Text("test is wrong"), i18n.Sprintf("Your test fails even with a correct `book`, as shown above. "+
-			"Change `%s` so that it fails only if too many seats are booked.", buyers)
+		return i18n.Text("test is wrong"), i18n.Sprintf("Your test doesn't catch the bug yet, because it also fails with a correct `book` function. "+
+			"Follow the TODOs in `%s` so that it fails only if too many seats are booked.", buyers)
 	case seatsFailing:
-		return i18n.Text("a test fails"), i18n.Sprintf("Now fix the bug in `%s` so that all tests pass.", book)
+		return i18n.Text("a test fails"), i18n.Sprintf("A test fails with your `book`, as shown above. Fix the bug in `%s` so that all tests pass.", book)
+	case seatsCaught:
+		return i18n.Text("a test fails"), i18n.Sprintf("Your test catches the original bug. Now change `%s` until all tests pass. "+
+			"`MaxPause` would only hide the bug.", book)
 	case seatsUnchecked:
 		return "", i18n.Text("All tests pass. Your test needs your own `book_test.go`, so the lab could not check whether it catches the original bug.")
 	default:
@@ -122,7 +126,8 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 	}
 }
 
-// printSeatsProgress prints the last lesson's part of make progress. It returns the command for its task, or "" if that is done.
+// printSeatsProgress prints the last lesson's part of make progress. It returns the command for its task, or "" if that is done
+// or the course is finished.
 func (l *Lab) printSeatsProgress(ctx context.Context) (next string, err error) {
 	state, _, err := l.checkSeats(ctx)
 	if err != nil {
@@ -131,10 +136,10 @@ func (l *Lab) printSeatsProgress(ctx context.Context) (next string, err error) {
 	step, _ := l.describeSeats(state)
 	line := fmt.Sprintf("  %s     %s%s", drawing.Pad(4, doneOrOpen(state.done())), drawing.Pad(49, i18n.Text("write a test that catches a bug, then fix it")), step)
 	fmt.Fprint(l.Out, "\n"+i18n.Text("Your own code")+"\n\n"+strings.TrimRight(line, " ")+"\n")
-	switch {
-	case state.done():
+	switch place := readBookmark(l.Root).next; {
+	case state.done() || place == endStop:
 		return "", nil
-	case readBookmark(l.Root).next == solutionStop:
+	case place == solutionStop:
 		return commands.Make("next"), nil
 	}
 	return commands.Make("next", ownLesson), nil

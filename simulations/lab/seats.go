@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"redislocklab/simulations/internal/appcheck"
 )
 
 // These name the task of the last lesson: a test to write, and the code that it tests.
@@ -33,6 +35,7 @@ const (
 	seatsMissed                       // no test of the reader's fails with the starter's book
 	seatsFalseAlarm                   // the reader's test also fails with a correct book
 	seatsFailing                      // a test fails with the reader's book
+	seatsCaught                       // the same, and the reader's test is known to catch the bug
 	seatsUnchecked                    // all tests pass, but they cannot run with the starter's book
 	seatsSolved
 )
@@ -91,14 +94,14 @@ func judgeSeats(test func(suffix string) seatsRun) (seatsState, seatsRun) {
 		return seatsSolved, own
 	}
 	if !own.passesAny(failed) {
-		if answer := test(".answer"); !answer.passesAny(failed) {
-			return seatsFalseAlarm, answer
+		if !test(".answer").passesAny(failed) {
+			return seatsFalseAlarm, starter // the answer's run would give away the fix
 		}
 	}
 	if own.passed { // the test that catches the bug skips the reader's book
 		return seatsSkipped, own
 	}
-	return seatsFailing, own
+	return seatsCaught, own
 }
 
 // checkSeats judges the task of the last lesson without writing to its folder. If ctx is done, the error is interrupted.
@@ -149,11 +152,12 @@ func testSeats(ctx context.Context, root, suffix string, timeout time.Duration) 
 // readSeatsRun reads the events of go test -json. If a test has failed, the output omits those that have passed.
 func readSeatsRun(stream []byte, passed bool, timeout time.Duration) seatsRun {
 	type event struct {
-		Action, Test, Output, FailedBuild string
-		Elapsed                           float64
+		Action, Test, Output, FailedBuild, Key string
+		Elapsed                                float64
 	}
-	run := seatsRun{built: true, aborted: true, passed: passed, tests: map[string]string{}}
+	run := seatsRun{built: true, passed: passed, tests: map[string]string{}}
 	var printed []event
+	ended := false
 	for line := range bytes.Lines(stream) {
 		var e event
 		if json.Unmarshal(line, &e) != nil {
@@ -162,9 +166,11 @@ func readSeatsRun(stream []byte, passed bool, timeout time.Duration) seatsRun {
 		e.Test, _, _ = strings.Cut(e.Test, "/") // a test ends after its subtests, so its result replaces theirs
 		switch {
 		case e.FailedBuild != "":
-			run.built, run.aborted = false, false
+			run.built = false
+		case e.Key == appcheck.AbortedAttribute:
+			run.aborted = true
 		case e.Test == "" && (e.Output == "PASS\n" || e.Output == "FAIL\n"): // ends the protocol, unless the binary dies
-			run.aborted = false
+			ended = true
 		case e.Output != "" && !strings.HasPrefix(e.Output, "=== "):
 			printed = append(printed, e)
 		case e.Test == "" && e.Action == "fail" && e.Elapsed >= 0.9*timeout.Seconds(): // Explore gives up that early
@@ -178,6 +184,7 @@ func readSeatsRun(stream []byte, passed bool, timeout time.Duration) seatsRun {
 			run.output += e.Output
 		}
 	}
+	run.aborted = run.aborted || (run.built && !ended)
 	delete(run.tests, givenTest)
 	return run
 }

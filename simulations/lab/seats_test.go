@@ -36,7 +36,7 @@ func TestOwnLessonNamesTheMissingStep(t *testing.T) {
 		}{
 			{"no build", "", "", seatsNotBuilt}, {"panic", "", "", seatsAborted}, {"pass", "panic", "", seatsAborted},
 			{"skip", "no build", "", seatsSkipped}, {"pass", "pass", "", seatsMissed}, {"fail", "pass", "", seatsMissed},
-			{"fail", "fail", "fail", seatsFalseAlarm}, {"fail", "fail", "pass", seatsFailing}, {"fail", "no build", "", seatsFailing},
+			{"fail", "fail", "fail", seatsFalseAlarm}, {"fail", "fail", "pass", seatsCaught}, {"fail", "no build", "", seatsFailing},
 			{"pass", "no build", "", seatsUnchecked}, {"pass", "fail", "", seatsSolved},
 		} {
 			l.fakeSeats = seatsWith(c.own, c.starter, c.answer)
@@ -127,14 +127,16 @@ func TestSeatsWithGoTest(t *testing.T) {
 		output       string
 	}{
 		{"untouched", starter, nil, starter, nil, seatsSkipped, "--- SKIP"},
-		{"no assertion", starter, edits{"t.Skip(", "t.Log("}, answer, nil, seatsMissed, ""},
+		{"no processes", starter, edits{"t.Skip(", "t.Log("}, starter, nil, seatsFalseAlarm, "run.Process"},
 		{"a deleted test", answer, edits{"TestTwoBuyers", "unused"}, answer, nil, seatsMissed, ""},
 		{"only TestOneBuyer fails", answer, edits{"n > 3", "n > 4", `"free": 0`, `"free": 9`}, starter, nil, seatsMissed, ""},
 		{"a compile error", answer, edits{"n > 3", "m > 3"}, answer, nil, seatsNotBuilt, "undefined: m"},
 		{"a panic", answer, edits{begin, begin + `panic("boom")`}, answer, nil, seatsAborted, "boom"},
+		{"a panic as the assertion", answer, edits{assert, `panic("boom")`}, answer, nil, seatsAborted, "boom"},
+		{"no assertion", answer, edits{assert, "_ = n"}, starter, nil, seatsMissed, ""},
 		{"a test that always fails", answer, edits{"n > 3", "n > 1"}, starter, nil, seatsFalseAlarm, "booked 2 seats"},
-		{"no fix", answer, nil, starter, nil, seatsFailing, "booked 4 seats"},
-		{"a fix that books nothing", answer, nil, answer, edits{"!ok", "ok"}, seatsFailing, "--- FAIL: TestOneBuyer"},
+		{"no fix", answer, nil, starter, nil, seatsCaught, "booked 4 seats"},
+		{"a fix that books nothing", answer, nil, answer, edits{"!ok", "ok"}, seatsCaught, "--- FAIL: TestOneBuyer"},
 		{"a test that needs its book", answer, edits{"n > 3", "n > all"}, answer, edits{"const ttl", "const all = 3\nconst ttl"}, seatsUnchecked, ""},
 		{"the answer, renamed", answer, edits{"TestTwoBuyers", "TestMine", assert, "run.FailNow()"}, answer, nil, seatsSolved, ""},
 		{"subtract first", answer, nil, starter, edits{last, `if free, _ := tx.get(ctx, "free"); free < 0 { return errSoldOut }; ` + last}, seatsSolved, ""},
