@@ -68,7 +68,7 @@ func (l *Lab) printLesson(folder, page, show string) error {
 	if !slices.Contains([]string{"", "change", "more"}, show) {
 		return i18n.Errorf("there is no SHOW=%.20s; SHOW=change shows the second part of a lesson\nSHOW=more shows its optional part", show)
 	}
-	text, err := l.lessonText(folder, page, show == "change")
+	text, err := l.lessonText(folder, page, show != "")
 	if err != nil {
 		return err
 	}
