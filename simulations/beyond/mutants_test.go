@@ -26,6 +26,7 @@ func TestMutantsAreDetected(t *testing.T) {
 		return !added[name]
 	}
 	names := map[string]string{} // of the copies
+	var controls []string        // the tests on copies without a fault
 	for i, m := range mutants {
 		lock := path.Dir(m.file)
 		names[m.name] = fmt.Sprint("mutant", i)
@@ -39,20 +40,24 @@ func TestMutantsAreDetected(t *testing.T) {
 		}
 		if once(original + m.test) {
 			s.addTest(original, m.test)
+			controls = append(controls, original+"."+m.test)
 		}
 	}
 	binary := s.build()
-	run := func(tests, limit string) (output string, err error) {
-		printed, err := exec.CommandContext(t.Context(), binary, "-test.timeout="+limit, "-test.run=^Test$/^"+tests).CombinedOutput()
+	run := func(tests string, flags ...string) (output string, err error) {
+		printed, err := exec.CommandContext(t.Context(), binary, append(flags, "-test.run=^Test$/^"+tests)...).CombinedOutput()
 		return string(printed), err
 	}
 
-	output, err := run("original", "5m")
+	output, err := run("original", "-test.v", "-test.timeout=5m")
 	require.NoError(t, err, "a test fails without a fault:\n%s", output)
+	for _, test := range controls {
+		require.Contains(t, output, "--- PASS: Test/"+test+" ", "a skipped test detects nothing")
+	}
 	for _, m := range mutants {
 		t.Run(m.name, func(t *testing.T) {
 			test := names[m.name] + "." + m.test
-			output, err := run(test+"$", "5s") // a mutant may hang
+			output, err := run(test+"$", "-test.timeout=5s") // a mutant may hang
 			require.Error(t, err, "no test has failed:\n%s", output)
 			require.Contains(t, output, "Test/"+test, "it failed for another reason")
 		})
@@ -146,7 +151,7 @@ func (s *suite) build() (binary string) {
 	require.NoError(s.t, os.WriteFile(file, overlay, 0o644))
 
 	binary = filepath.Join(s.folder, "mutants.test")
-	output, err := exec.CommandContext(s.t.Context(), "go", "test", "-c", "-o", binary, "-vet=off", "-overlay", file,
+	output, err := exec.CommandContext(s.t.Context(), "go", "test", "-c", "-o", binary, "-tags=long", "-vet=off", "-overlay", file,
 		"-gcflags="+suitePath+"/...=-N -l -dwarf=false", suitePath).CombinedOutput()
 	require.NoError(s.t, err, "a mutant does not compile:\n%s", output)
 	return binary
