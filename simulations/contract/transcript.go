@@ -24,9 +24,6 @@ import (
 // transcriptLines is enough for the call that fails a rule, and the two calls before it.
 const transcriptLines = 7
 
-// shownName replaces the lock's name. It must not look like a placeholder, or a key without its prefix would look right.
-const shownName = "stock"
-
 // earlierCalls is how many results of calls are kept from before these lines.
 const earlierCalls = 5
 
@@ -35,38 +32,32 @@ type transcript struct {
 	name  string // of the lock
 	start time.Time
 
-	mu       sync.Mutex
-	lines    []line
-	omitted  bool   // there were earlier lines
-	earlier  []line // the last ends of calls among them
-	running  []call
-	commands map[string]int // how many each process has sent
-	latest   time.Duration  // the time of the last line, or of the last call
+	mu      sync.Mutex
+	lines   []line
+	omitted bool   // there were earlier lines
+	earlier []line // the last ends of calls among them
+	running []call
+	latest  time.Duration // the time of the last line, or of the last call
 }
 
 type call struct{ process, method string }
 
 // line is a command with its reply, or the end of a call.
 type line struct {
-	text          string
+	process, text string
 	endsCall      bool
 	sendsDuration bool // an argument of the command is a time.Duration
 	scriptNil     bool // the command is a script, and its reply is nil
 	returnsNil    bool // the call returns redis.Nil, which may be wrapped in any way
+	parsesOK      bool // the call has failed to parse the reply OK as a bool or a number
 }
 
 func (t *transcript) add(process string, l line) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.latest = time.Since(t.start)
-	l.text = t.format(process, l.text)
+	l.process, l.text = process, t.format(process, l.text)
 	t.lines = append(t.lines, l)
-	if !l.endsCall {
-		if t.commands == nil {
-			t.commands = map[string]int{}
-		}
-		t.commands[process]++
-	}
 	if len(t.lines) <= transcriptLines {
 		return
 	}
@@ -77,10 +68,11 @@ func (t *transcript) add(process string, l line) {
 	t.lines, t.omitted = t.lines[1:], true
 }
 
-func (t *transcript) commandsOf(process string) int {
+// forget removes a process's lines from the latest ones.
+func (t *transcript) forget(process string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.commands[process]
+	t.lines = slices.DeleteFunc(t.lines, func(l line) bool { return l.process == process })
 }
 
 func (t *transcript) format(process, text string) string {
@@ -106,7 +98,7 @@ func (t *transcript) withCalls() string {
 }
 
 // join returns the latest lines between others. It replaces the name of the lock and the tokens, which are long and say
-// nothing.
+// nothing. The new name must not look like a placeholder, or a wrong key would look right.
 func (t *transcript) join(before, after []line) string {
 	var gap []line
 	if t.omitted {
@@ -114,7 +106,7 @@ func (t *transcript) join(before, after []line) string {
 	}
 	text := ""
 	for _, l := range slices.Concat(before, gap, t.lines, after) {
-		text += strings.ReplaceAll(l.text, t.name, shownName)
+		text += strings.ReplaceAll(l.text, t.name, "stock")
 	}
 	tokens := token.InText(text, "")
 	slices.SortStableFunc(tokens, func(a, b string) int { return strings.Index(text, a) - strings.Index(text, b) })
@@ -133,6 +125,8 @@ func (t *transcript) cause() (found cause.Cause) {
 		switch {
 		case l.sendsDuration:
 			return cause.SendsDuration
+		case l.parsesOK:
+			return cause.ParsesOK
 		case l.returnsNil && i > 0 && t.lines[i-1].scriptNil:
 			found = cause.ScriptReturnsNil
 		case l.returnsNil && found == "":
@@ -236,7 +230,9 @@ func (t *transcript) recordResult(process, method string, err error, values ...s
 		values = append(values, fmt.Sprintf("%q", err))
 	}
 	returnsNil := err != nil && strings.Contains(err.Error(), redis.Nil.Error())
-	t.add(process, line{text: method + "() = " + strings.Join(values, ", "), endsCall: true, returnsNil: returnsNil})
+	var syntax *strconv.NumError
+	parsesOK := errors.As(err, &syntax) && syntax.Num == "OK"
+	t.add(process, line{text: method + "() = " + strings.Join(values, ", "), endsCall: true, returnsNil: returnsNil, parsesOK: parsesOK})
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if i := slices.Index(t.running, call{process, method}); i >= 0 {

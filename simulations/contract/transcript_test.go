@@ -2,6 +2,7 @@ package contract
 
 import (
 	"fmt"
+	"strconv"
 	"testing"
 	"time"
 
@@ -31,6 +32,8 @@ func TestTranscriptFindsCommonMistakes(t *testing.T) {
 	}{
 		{[]any{"get", "key"}, nil, ""},
 		{[]any{"get", "key"}, wrapped, cause.ReturnsNil},
+		{[]any{"set", "key", "held"}, fmt.Errorf("lock: %w", &strconv.NumError{Num: "OK", Err: strconv.ErrSyntax}), cause.ParsesOK},
+		{[]any{"get", "key"}, &strconv.NumError{Num: "held", Err: strconv.ErrSyntax}, ""},
 		{[]any{"eval", "local a", 0}, wrapped, cause.ScriptReturnsNil},
 		{[]any{"eval", "local a", 0, time.Second}, wrapped, cause.SendsDuration},
 	} {

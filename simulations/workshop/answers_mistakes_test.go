@@ -15,7 +15,7 @@ var beginners = []answer{
 	l.held = err == nil
 `}},
 	}, {
-		exercise: 1, name: "OK read as a bool", breaks: "the contract", rule: "A free lock can be acquired", story: "strconv.ParseBool",
+		exercise: 1, name: "OK read as a bool", breaks: "the contract", rule: "A free lock can be acquired", advice: "SET replies with OK or nil",
 		edits: []edit{{setnxAndExpire, `taken, err := l.client.Do(ctx, "SET", key(l.name), "held", "NX", "PX", ttl.Milliseconds()).Bool()
 	if err == redis.Nil {
 		return false, nil

@@ -59,6 +59,14 @@ var stepByStep = []answer{
 		exercise: 5, name: "a Duration as the new TTL", breaks: "the rules of step 1", advice: "nanoseconds",
 		edits: append(slices.Clone(thirdHintOf5), edit{"token, ttl.Milliseconds()", "token, ttl"}),
 	},
+	{
+		exercise: 5, name: "a watchdog that never renews", breaks: "the rules of step 1", advice: "sent no renewal",
+		transcript: "A    TryLock() = true", edits: []edit{{renewTodo, "<-w.ctx.Done()\n"}},
+	},
+	{
+		exercise: 5, name: "a watchdog that renews once", breaks: "the rules of step 1",
+		transcript: "A    EVAL", edits: append(slices.Clone(firstStep), edit{"err != nil || n == 0", "err != nil || n == 1"}),
+	},
 	{exercise: 5, name: "the third hint for step 1", breaks: "the rules of step 2", edits: firstStepHintOf5},
 	{exercise: 5, name: "the third hint for step 2", breaks: "the rules of step 3", edits: append(slices.Clone(firstStepHintOf5), edit{stopTodo, "hint 5"})},
 	{exercise: 5, name: "the third hint of 5", edits: thirdHintOf5},

@@ -33,6 +33,11 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
 	case f.Cause == cause.SendsDuration:
 		return i18n.Text("go-redis sends a time.Duration as nanoseconds, so pass ttl.Milliseconds() to PX and PEXPIRE.")
+	case f.Cause == cause.ParsesOK:
+		return i18n.Text("SET replies with OK or nil, which Bool and Int can't parse. Call Err instead: it returns nil if the key was set, and redis.Nil if the key already exists.")
+	case f.Cause == cause.NoRenewal:
+		return i18n.Text("The holder sent no renewal before its lease expired. Does the watchdog start, and does anything stop it early? " +
+			"A deferred Stop or cancel belongs inside its goroutine.")
 	case f.Cause == cause.Polls:
 		return i18n.Text("In step 2, a waiter must not poll. Instead, it sleeps until Unlock wakes " +
 			"it (for example, with Pub/Sub) or the lease expires.")

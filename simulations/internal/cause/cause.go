@@ -88,6 +88,8 @@ const (
 	Reentrant        Cause = "reentrant"          // the holder has acquired the lock again
 	SlowUnlock       Cause = "slow-unlock"        // Unlock waits for the next renewal
 	LateCancel       Cause = "late-cancel"        // renewals fail at once, and Context outlasts the lease
+	NoRenewal        Cause = "no-renewal"         // the holder has sent nothing since it acquired the lock
+	ParsesOK         Cause = "parses-ok"          // a call has read the reply OK as a bool or a number
 	Polls            Cause = "polls"              // a waiter sends too many commands
 	SendsDuration    Cause = "sends-duration"     // an argument of a command is a time.Duration
 	ScriptReturnsNil Cause = "script-returns-nil" // a call has returned redis.Nil, which was the reply of a script
