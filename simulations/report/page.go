@@ -200,7 +200,7 @@ var lessons = []struct {
 		"wait-budget", i18n.Mark("B misses its timeout because its lock only counts the sleeps between attempts."),
 		"article3/block-budget", "stage4_blocking",
 		i18n.Mark("B's timeout is one second, but the time spent on commands isn't counted."),
-		i18n.Mark("The context's deadline covers the whole wait, so B gives up after one second. A request that is still in flight acquires the lock, but B releases it in the background, so C can get it."),
+		i18n.Mark("The deadline covers the whole wait, so B gives up after one second. Its last request still acquires the lock, so B releases it in the background."),
 	}, {
 		"overrun", i18n.Mark("A and B work at the same time because A's work outlasts its lease."),
 		"stage4_blocking", "stage5_renewal",
