@@ -29,7 +29,7 @@ func (l *Lab) next(args arguments) error { return l.goOn(args.stage, l.runExerci
 
 func (l *Lab) goOn(stage string, check checker) error {
 	mark := readBookmark(l.Root)
-	if stage == ownLesson && !mark.hasReachedOwnLesson() {
+	if stage == ownLesson && !mark.isAtOwnLesson() {
 		return l.previewOwnLesson()
 	}
 	stops, remark, err := l.findPlace(stage)

@@ -216,9 +216,9 @@ func (b bookmark) namesAPlace() bool {
 	return findStop(course(b), b.next) >= 0 || afterFormerEnd[b.next] != ""
 }
 
-// hasReachedOwnLesson reports whether no other lesson is left.
-func (b bookmark) hasReachedOwnLesson() bool {
-	return b.next == "lesson "+ownLesson || b.next == solutionStop || b.next == endStop || afterFormerEnd[b.next] == ownLesson
+// isAtOwnLesson reports whether the last lesson is the only one left.
+func (b bookmark) isAtOwnLesson() bool {
+	return b.next == "lesson "+ownLesson || b.next == solutionStop || afterFormerEnd[b.next] == ownLesson
 }
 
 // save replaces the file in one step.

@@ -104,7 +104,7 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 	case seatsNotBuilt:
 		return i18n.Text("does not compile"), i18n.Text("Your tests don't compile, so fix the errors above first.")
 	case seatsAborted:
-		return i18n.Text("panic or timeout"), i18n.Text("The tests panicked or timed out, which doesn't count as catching the bug. " +
+		return i18n.Text("panic or timeout"), i18n.Text("The tests panicked, timed out or hit a limit, which doesn't count as catching the bug. " +
 			"Let them finish, and report the bug with `run.Errorf`.")
 	case seatsSkipped:
 		return i18n.Text("test is skipped"), i18n.Sprintf("Your test is skipped. Remove the `t.Skip` from `%s` and follow the other TODOs there.", buyers)
@@ -126,8 +126,8 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 	}
 }
 
-// printSeatsProgress prints the last lesson's part of make progress. It returns the command for its task, or "" if that is done
-// or the course is finished.
+// printSeatsProgress prints the last lesson's part of make progress. It returns the command that leads to the task, or ""
+// if the task or the course is finished.
 func (l *Lab) printSeatsProgress(ctx context.Context) (next string, err error) {
 	state, _, err := l.checkSeats(ctx)
 	if err != nil {

@@ -158,7 +158,7 @@ func TestOwnLessonKeepsThePlace(t *testing.T) {
 	require.Regexp(t, `(?s)locktest.Explore.*make next\n$`, l.jump(ownLesson))
 	require.NoFileExists(t, filepath.Join(l.Root, bookmarkFile))
 	for before, after := range map[string]string{"lesson 4": "lesson 4", "end": "end",
-		"lesson own": solutionStop, solutionStop: solutionStop, "finished": solutionStop, endStop: solutionStop} {
+		"lesson own": solutionStop, solutionStop: solutionStop, "finished": solutionStop, endStop: endStop} {
 		require.NoError(t, bookmark{next: before}.save(l.Root))
 		text := l.jump(ownLesson)
 		require.Equal(t, after, readBookmark(l.Root).next)

@@ -30,12 +30,12 @@ type seatsState int
 
 const (
 	seatsNotBuilt   seatsState = iota // the reader's files do not compile
-	seatsAborted                      // a panic or a timeout has stopped the tests
+	seatsAborted                      // a panic, a timeout or a limit has stopped the tests
 	seatsSkipped                      // the reader's test is skipped
 	seatsMissed                       // no test of the reader's fails with the starter's book
 	seatsFalseAlarm                   // the reader's test also fails with a correct book
 	seatsFailing                      // a test fails with the reader's book
-	seatsCaught                       // the same, and the reader's test is known to catch the bug
+	seatsCaught                       // the reader's test catches the bug, but a test still fails with their book
 	seatsUnchecked                    // all tests pass, but they cannot run with the starter's book
 	seatsSolved
 )
@@ -146,15 +146,12 @@ func testSeats(ctx context.Context, root, suffix string, timeout time.Duration) 
 	} else if err != nil && !ok {
 		return seatsRun{}, err
 	}
-	return readSeatsRun(events, err == nil, timeout), nil
+	return readSeatsRun(events, err == nil), nil
 }
 
 // readSeatsRun reads the events of go test -json. If a test has failed, the output omits those that have passed.
-func readSeatsRun(stream []byte, passed bool, timeout time.Duration) seatsRun {
-	type event struct {
-		Action, Test, Output, FailedBuild, Key string
-		Elapsed                                float64
-	}
+func readSeatsRun(stream []byte, passed bool) seatsRun {
+	type event struct{ Action, Test, Output, FailedBuild, Key string }
 	run := seatsRun{built: true, passed: passed, tests: map[string]string{}}
 	var printed []event
 	ended := false
@@ -173,8 +170,6 @@ func readSeatsRun(stream []byte, passed bool, timeout time.Duration) seatsRun {
 			ended = true
 		case e.Output != "" && !strings.HasPrefix(e.Output, "=== "):
 			printed = append(printed, e)
-		case e.Test == "" && e.Action == "fail" && e.Elapsed >= 0.9*timeout.Seconds(): // Explore gives up that early
-			run.aborted = true
 		case e.Test != "" && slices.Contains([]string{"pass", "fail", "skip"}, e.Action):
 			run.tests[e.Test] = e.Action
 		}

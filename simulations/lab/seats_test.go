@@ -134,6 +134,7 @@ func TestSeatsWithGoTest(t *testing.T) {
 		{"a panic", answer, edits{begin, begin + `panic("boom")`}, answer, nil, seatsAborted, "boom"},
 		{"a panic as the assertion", answer, edits{assert, `panic("boom")`}, answer, nil, seatsAborted, "boom"},
 		{"no assertion", answer, edits{assert, "_ = n"}, starter, nil, seatsMissed, ""},
+		{"a search that gives up", answer, edits{assert, "_ = n", "locktest.Preemptions(1)", "locktest.MaxSteps(100)"}, answer, nil, seatsAborted, "MaxSteps"},
 		{"a test that always fails", answer, edits{"n > 3", "n > 1"}, starter, nil, seatsFalseAlarm, "booked 2 seats"},
 		{"no fix", answer, nil, starter, nil, seatsCaught, "booked 4 seats"},
 		{"a fix that books nothing", answer, nil, answer, edits{"!ok", "ok"}, seatsCaught, "--- FAIL: TestOneBuyer"},
@@ -158,10 +159,4 @@ func TestSeatsWithGoTest(t *testing.T) {
 	run, err := testSeats(t.Context(), l.Root, starter, time.Second)
 	require.NoError(t, err)
 	require.True(t, run.aborted, run.output)
-}
-
-func TestSeatsRunThatGivesUpBeforeTheTimeoutIsAborted(t *testing.T) {
-	const events = `{"Action":"fail","Test":"TestMine"}` + "\n" + `{"Action":"output","Output":"FAIL\n"}` + "\n" + `{"Action":"fail","Elapsed":55}`
-	require.True(t, readSeatsRun([]byte(events), false, time.Minute).aborted)
-	require.False(t, readSeatsRun([]byte(events), false, time.Hour).aborted)
 }

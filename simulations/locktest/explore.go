@@ -62,7 +62,8 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 	if s.schedule != "" && exceedsMaxPause(result, s.Bounds) {
 		t.Log(drawing.Fill(logColumns, i18n.Sprintf(replaysLongPause, s.MaxPause)))
 	}
-	if result.Aborted { // the last lesson does not count that as catching its bug
+	gaveUp := err == nil && result.Failure == "" && !result.Covers(s.Bounds)
+	if result.Aborted || gaveUp { // the last lesson counts neither as catching its bug
 		t.Attr(appcheck.AbortedAttribute, "true")
 	}
 	switch {
@@ -70,9 +71,9 @@ func Explore(t *testing.T, test func(run *Run), options ...Option) {
 		t.Fatal(i18n.Sprintf(cannotExplore, err))
 	case result.Failure != "":
 		t.Fatal(describeNeeds(result, s.Bounds) + describeFailure(result, call))
-	case !result.Covers(s.Bounds) && result.OutOfTime:
+	case gaveUp && result.OutOfTime:
 		t.Fatal(timeout.describe(result, s.Bounds))
-	case !result.Covers(s.Bounds):
+	case gaveUp:
 		t.Fatal(describeStop(result, s.Bounds))
 	case s.schedule != "":
 		t.Log(i18n.Sprintf(replayPasses, s.schedule) + "\n" + timeline(result))

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Many loops repeat runs, and one run of the user's code can be slow. So the deadline is checked in a single place,
-// before each run begins. A failure that is known by then is still reported.
+// Many loops repeat runs, and one run of the user's code can be slow. So executeOnce checks the deadline
+// before each run. A failure that is known by then is still reported.
 
 // errOutOfTime says that a run has not begun, because Bounds.Deadline has passed.
 var errOutOfTime = errors.New("the deadline has passed")
