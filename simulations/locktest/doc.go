@@ -108,6 +108,11 @@
 //   - Steps take no time. Explore does not try pauses that last until one of
 //     the paused process's own timers fires, or until a deadline that is only
 //     stored as a value.
+//   - Processes start together. If the holder's work sleeps, the others can give
+//     up before its lease expires, so let one of them sleep for longer than the
+//     lease before it begins.
+//   - If go test's timeout cuts a report short, its timeline can point into a
+//     copied lock instead of at its caller. A replay shows the caller.
 //   - A process that gets the same reply more than ten times at one instant is
 //     put to sleep for 100 ms so that time can pass.
 //   - If several cases of a select are ready, Go picks one at random. Explore

@@ -24,7 +24,7 @@ const (
 	onePreemption = "locktest.Preemptions(1) tries far fewer runs, but misses bugs that need two interruptions"
 	shorterSleeps = "shorten long sleeps, because everything that happens during them adds runs"
 	shortSample   = "locktest.Sample(10*time.Second) tries only random runs, so it can miss any bug"
-	timedOut      = "go test's timeout was about to expire after %s runs. They pass, but the search is incomplete."
+	timedOut      = "go test's timeout was about to expire after %s runs. They pass, but the search is incomplete. To search longer, raise -timeout."
 	sampleIsCut   = "go test's timeout was about to expire after %s random runs. They pass, but locktest.Sample(%s) asks for more time. Shorten it, or raise -timeout."
 	startedLate   = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
 )

@@ -61,7 +61,7 @@ func TestExploreStopsBeforeTheTimeout(t *testing.T) {
 	testlevel.Long(t) // a very busy machine may need more time to stop than a short timeout leaves
 	output := runChild(t, "parallel|late", "8s")
 	require.NotContains(t, output, "panic")
-	require.Equal(t, 2, strings.Count(output, "the search is incomplete. "+fasterAnswer), output)
+	require.Equal(t, 2, strings.Count(output, "the search is incomplete. To search longer, raise -timeout. "+fasterAnswer), output)
 	require.Equal(t, 1, strings.Count(output, "earlier tests used up the time"), output)
 	require.Contains(t, output, "--- FAIL: TestChild/late")
 }
