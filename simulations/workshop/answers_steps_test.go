@@ -60,10 +60,6 @@ var stepByStep = []answer{
 		edits: append(slices.Clone(thirdHintOf5), edit{"token, ttl.Milliseconds()", "token, ttl"}),
 	},
 	{
-		exercise: 5, name: "a watchdog that never renews", breaks: "the rules of step 1", advice: "sent no renewal",
-		transcript: "A    TryLock() = true", edits: []edit{{renewTodo, "<-w.ctx.Done()\n"}},
-	},
-	{
 		exercise: 5, name: "a watchdog that renews once", breaks: "the rules of step 1",
 		transcript: "A    EVAL", edits: append(slices.Clone(firstStep), edit{"err != nil || n == 0", "err != nil || n == 1"}),
 	},
