@@ -205,7 +205,10 @@ func TestProgramThatCannotBeJudged(t *testing.T) {
 	} {
 		t.Run(behaviour, func(t *testing.T) {
 			t.Parallel()
-			if behaviour == "subscribes in vain" {
+			switch behaviour {
+			case "hang", "waits in try":
+				testlevel.Long(t) // waits for 10s of real time
+			case "subscribes in vain":
 				realredis.Start(t) // skips the test if it is not installed
 			}
 			lock := programWith(t, behaviour)
