@@ -27,6 +27,9 @@ const transcriptLines = 7
 // earlierCalls is how many results of calls are kept from before these lines.
 const earlierCalls = 5
 
+// shownName replaces the lock's name in the output.
+const shownName = "stock"
+
 // transcript keeps the latest commands, replies and results of the calls in the test of a rule.
 type transcript struct {
 	name  string // of the lock
@@ -76,7 +79,7 @@ func (t *transcript) forget(process string) {
 }
 
 func (t *transcript) format(process, text string) string {
-	return fmt.Sprintf("%5gs %-4s %s\n", t.latest.Round(time.Millisecond).Seconds(), process, text)
+	return fmt.Sprintf("%5gs %-4s %s\n", float64(t.latest.Round(time.Millisecond).Milliseconds())/1000, process, text)
 }
 
 // String returns the latest lines.
@@ -106,7 +109,7 @@ func (t *transcript) join(before, after []line) string {
 	}
 	text := ""
 	for _, l := range slices.Concat(before, gap, t.lines, after) {
-		text += strings.ReplaceAll(l.text, t.name, "stock")
+		text += strings.ReplaceAll(l.text, t.name, shownName)
 	}
 	tokens := token.InText(text, "")
 	slices.SortStableFunc(tokens, func(a, b string) int { return strings.Index(text, a) - strings.Index(text, b) })

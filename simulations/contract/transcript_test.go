@@ -2,6 +2,7 @@ package contract
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"testing"
 	"time"
@@ -22,6 +23,14 @@ func TestTranscriptShowsEveryValueInOneLine(t *testing.T) {
 		require.Equal(t, want, describeReply(redis.NewStringResult(value, nil), nil))
 	}
 }
+
+func TestTranscriptShowsTimesInWholeMilliseconds(t *testing.T) {
+	for at := time.Duration(0); at < time.Minute; at += 7001 * time.Microsecond {
+		require.Regexp(t, wholeMilliseconds, (&transcript{latest: at}).format("A", ""))
+	}
+}
+
+var wholeMilliseconds = regexp.MustCompile(`^ *\d+(\.\d{1,3})?s A`)
 
 func TestTranscriptFindsCommonMistakes(t *testing.T) {
 	ctx, wrapped := t.Context(), fmt.Errorf("lock: %v", redis.Nil)
