@@ -23,6 +23,7 @@ type Wire struct {
 	mu       sync.Mutex
 	sent     []redis.Cmder
 	cut      atomic.Bool
+	cutIn    atomic.Int64    // if positive, how many more commands succeed; see cutAfter
 	requests []*Stop         // each stops one command before it is sent, in order
 	replies  []*Stop         // each stops one command after its execution, in order
 	testEnd  <-chan struct{} // closed when the test ends
@@ -48,8 +49,17 @@ func NewWire(t *testing.T, client redis.UniversalClient) *Wire {
 // Cut makes every request and every new connection fail with ErrCut, until Mend.
 func (w *Wire) Cut() { w.cut.Store(true) }
 
+// cutAfter lets so many commands or pipelines succeed, and then calls Cut.
+func (w *Wire) cutAfter(commands int) {
+	w.cutIn.Store(int64(commands))
+	w.cut.Store(commands == 0)
+}
+
 // Mend ends a Cut.
-func (w *Wire) Mend() { w.cut.Store(false) }
+func (w *Wire) Mend() {
+	w.cutIn.Store(0)
+	w.cut.Store(false)
+}
 
 // Hold stops the next command before it is sent.
 func (w *Wire) Hold() *Stop { return w.addStop(&w.requests, false) }
@@ -116,6 +126,9 @@ func (w *Wire) process(ctx context.Context, cmds []redis.Cmder, send clienthook.
 	err := send(ctx, cmds)
 	if err != nil && strings.HasPrefix(err.Error(), "NOSCRIPT") {
 		return err // the client sends the script's text next, and the stops are for that
+	}
+	if w.cutIn.Add(-1) == 0 {
+		w.Cut()
 	}
 	if w.stopNext(&w.replies) {
 		return clienthook.Fail(cmds, ErrCut)

@@ -32,6 +32,9 @@ func outcome(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) [
 	if rule := j.Last().Rule; rule != "" {
 		parts = append(parts, optional(evidence, paragraphs(i18n.Sprintf("The rule that was checked: %s", rule))))
 	}
+	if j.Last().Cause == cause.Leak {
+		parts = append(parts, transcript(j.Last().Transcript))
+	}
 	return append(parts, beginning(evidence, 1, quoted(fatal)))
 }
 

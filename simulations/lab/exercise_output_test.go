@@ -42,7 +42,7 @@ func TestOnlyAFailedCheckOfAStepOpensIt(t *testing.T) {
 		for _, race := range e.Earlier {
 			require.Empty(t, progress(userlock.Finding{Step: race, Race: race}), race)
 		}
-		for _, own := range []userlock.Finding{{Race: e.Race}, {Race: e.After[0]}, {Group: 1}, {Bounds: &explorer.Bounds{}}} {
+		for _, own := range []userlock.Finding{{Race: e.Race}, {Race: map[int]string{4: "holder-crash", 5: "partition"}[e.Number]}, {Group: 1}, {Bounds: &explorer.Bounds{}}} {
 			own.Step = "a check"
 			require.NotEmpty(t, progress(own))
 		}

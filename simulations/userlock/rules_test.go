@@ -62,7 +62,7 @@ func TestEveryRuleRecordsItsCalls(t *testing.T) {
 	subject := locks.Subject{Name: "panicsAtOnce", New: func(client redis.UniversalClient, name string) locks.Locker {
 		return panicsAtOnce{simulations.Stages()[4].New(client, name).(locks.LossNotifier)}
 	}}
-	for _, rule := range slices.Concat(contract.Rules(subject), contract.HandoffRules(), contract.RenewalRules()) {
+	for _, rule := range slices.Concat(contract.Rules(subject), contract.ExerciseRules(subject), contract.HandoffRules(), contract.RenewalRules()) {
 		require.Regexp(t, `ock\(\)`, problemOf(t, rule, subject).Calls, rule.Name)
 	}
 }

@@ -134,7 +134,7 @@ var answers = []answer{
 		{"\treturn nil\n}\n", "\treturn l.client.Publish(ctx, key(l.name)+\":free\", \"\").Err()\n}\n"},
 	}},
 	{exercise: 4, name: "a waiter that deletes the key", breaks: "the rules of step 1", edits: []edit{
-		{"error {\n\tfor {\n", "error {\n\tfor since := time.Now(); ; {\n\t\tif time.Since(since) > 5*time.Second {\n\t\t\tl.client.Del(ctx, key(l.name))\n\t\t}\n"},
+		{"error {\n\tfor {\n", "error {\n\tfor since := time.Now(); ; {\n\t\tif time.Since(since) > 10*time.Second {\n\t\t\tl.client.Del(ctx, key(l.name))\n\t\t}\n"},
 		attemptEvery("100*time.Millisecond"),
 	}},
 	{exercise: 4, name: "an attempt every second", breaks: "handoff", edits: []edit{attemptEvery("time.Second")}},

@@ -86,6 +86,14 @@ func TestEveryStepEndsWithACheckOfItsExercise(t *testing.T) {
 	}
 }
 
+// A step counts as done once its last check holds, so whatever it states must be checked before that.
+func TestStepsOfExercise4EndAfterTheirChecks(t *testing.T) {
+	e := Exercises()[3]
+	list := e.checklist()
+	require.Contains(t, list.Races, "holder-crash", "the races come before the rules of step 1")
+	require.Contains(t, list.LastRaces, e.Steps[1].LastCheck, "the last races come after the explorations")
+}
+
 func TestLeakInTheLastRulesIsReported(t *testing.T) {
 	testlevel.Long(t)
 	t.Parallel()

@@ -25,6 +25,7 @@ type answer struct {
 	name     string
 	edits    []edit
 	released bool // the edits apply to the starter in testdata/released_starters
+	solved   bool // the edits apply to the exercise's answer
 	own      bool // the edits apply to testdata/own_lock.go.txt, which solves exercise 3 with other names than the starters
 
 	breaks   string // the step at which it ends
@@ -68,7 +69,7 @@ func TestAnswers(t *testing.T) {
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	all = slices.Concat(all, hinted, stepByStep, waiters, carried, mistimed, mistaken)
+	all = slices.Concat(all, hinted, stepByStep, waiters, carried, mistimed, mistaken, nearMisses(), harmless)
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {
@@ -127,6 +128,10 @@ func (a answer) files(t *testing.T) userlock.Files {
 	e := All()[a.exercise-1]
 	files, err := e.Starter(root)
 	require.NoError(t, err)
+	if a.solved {
+		files, err = e.Solution(root)
+		require.NoError(t, err)
+	}
 	if a.released {
 		files["lock.go"], err = os.ReadFile(fmt.Sprintf("testdata/released_starters/exercise%d.go.txt", a.exercise))
 		require.NoError(t, err)

@@ -15,6 +15,8 @@
 //  2. The races in which the starter holds, and the race of the exercise.
 //  3. Every interleaving, within bounds.
 //
+// The contract includes contract.ExerciseRules, which make judge does not check.
+//
 // Exercises 4 and 5 check their steps in order, and the races of the starter last. A watchdog that never ends fails only in step
 // 2 of exercise 5. Some exercises end with another race or rule that the same bug breaks. What the reader's code prints is shown
 // for the failing run only. Correct solutions for earlier starters must still pass.
@@ -66,7 +68,9 @@ type Exercise struct {
 	Orders  []explorer.Bounds // explorations, after the races
 	Next    string            // the command to type after the exercise
 	Steps   []Step            // into which a long exercise is divided
-	methods []method          // that the lock needs besides TryLock and Unlock
+
+	withRace []string // races that belong to the first step, like Race
+	methods  []method // that the lock needs besides TryLock and Unlock
 
 	Heading  string // of the part of the course that begins with this exercise
 	Mistake  string // of the starter, for the table of that part; "": the reader has to find it

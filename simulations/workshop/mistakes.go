@@ -36,8 +36,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	case f.Cause == cause.ParsesOK:
 		return i18n.Text("SET replies with OK or nil, which Bool and Int can't parse. Call Err instead: it returns nil if the key was set, and redis.Nil if the key already exists.")
 	case f.Cause == cause.NoRenewal:
-		return i18n.Text("The holder sent no renewal before its lease expired. Does the watchdog start, and does anything stop it early? " +
-			"A deferred Stop or cancel belongs inside its goroutine.")
+		return i18n.Text("The holder sent no renewal before its lease expired. Does the watchdog wait longer than a third of the TTL? " +
+			"If not, check that it starts and that nothing stops it early, such as a defer outside its goroutine.")
 	case f.Cause == cause.Polls:
 		return i18n.Text("In step 2, a waiter must not poll. Instead, it sleeps until Unlock wakes " +
 			"it (for example, with Pub/Sub) or the lease expires.")

@@ -110,7 +110,7 @@ func crashSentence(f userlock.Finding) string {
 func (e Exercise) checklist() *userlock.Checklist {
 	list := userlock.Checklist{SkippedRules: e.Spared, Races: append(slices.Clone(e.Earlier), e.Race), Explorations: e.Orders}
 	if e.Steps != nil { // a half-finished step can break an earlier race, but only its own rules name the cause
-		list.Races, list.LastRaces = []string{e.Race}, slices.Clone(e.Earlier)
+		list.Races, list.LastRaces = append([]string{e.Race}, e.withRace...), slices.Clone(e.Earlier)
 	}
 	for i, step := range e.Steps {
 		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: rulesOfStep(i + 1), Number: i + 1, Rules: step.rules})

@@ -1,0 +1,130 @@
+package contract
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/locks"
+)
+
+// ExerciseRules returns further rules that the tasks of several exercises state, as far as they apply to the lock. Rules
+// omits them, so they do not affect the judge's verdicts. They need a simulated clock.
+func ExerciseRules(s locks.Subject) []Rule {
+	rules := []Rule{
+		{"acquire again after another token", i18n.Mark("If the key has another token, Unlock returns ErrNotHeld. Then the *Lock can acquire the lock again."), Convention, (*ruleTest).acquireAfterAnotherToken},
+		{"any command of unlock fails", i18n.Mark("If Unlock cannot reach Redis, it returns the error and can be called again, whichever of its commands fails."), Convention, (*ruleTest).unlockInterrupted},
+	}
+	if _, waits := s.Sample().(locks.Waiter); !waits {
+		return rules
+	}
+	return append(rules, []Rule{
+		{"wait: any command fails", i18n.Mark("Lock returns nil only if it has acquired the lock. If it cannot reach Redis, it returns an error."), General, (*ruleTest).lockInterrupted},
+		{"wait: the requested TTL", i18n.Mark("Lock acquires the lock with the requested TTL."), General, (*ruleTest).lockUsesItsTTL},
+		{"wait: nothing remains", i18n.Mark("No goroutine and no subscription remains after Lock, even if its ctx is never cancelled."), General, (*ruleTest).lockLeavesNothing},
+		{"wait: two crashed holders", i18n.Mark("If the holder crashes, a waiter acquires the lock when the lease ends. That also applies if the next holder crashes too."), General, (*ruleTest).twoDeadHolders},
+	}...)
+}
+
+// commandsPerCall is how many commands of a call are made to fail, one after the other. That covers a transaction with
+// WATCH, and two attempts of a waiter.
+const commandsPerCall = 5
+
+func (rt *ruleTest) acquireAfterAnotherToken() {
+	const what = "Unlock while the key has another token"
+	p := rt.process()
+	rt.mustLock(p, lease)
+	if rt.tokenInKey(); !rt.hasNoToken {
+		rt.noError(rt.observer.Set(rt.ctx, rt.key(), "another", lease).Err(), "SET")
+		rt.isError(p.Unlock(rt.ctx), rt.errs.NotHeld, what)
+		rt.noError(rt.observer.Del(rt.ctx, rt.key()).Err(), "DEL")
+		rt.mustLock(p, lease, "after the other holder has released the lock")
+	}
+	rt.mustUnlock(p)
+}
+
+// unlockInterrupted accepts any result once the key is deleted, because a later command can only be a message to the waiters.
+func (rt *ruleTest) unlockInterrupted() {
+	for succeeding := range commandsPerCall {
+		p := rt.process()
+		rt.mustLock(p, longLease)
+		p.wire.cutAfter(succeeding)
+		err := p.Unlock(rt.ctx)
+		p.wire.Mend()
+		if rt.remaining() > 0 {
+			rt.isError(err, ErrCut, "Unlock that could not delete the key")
+			rt.mustUnlock(p, "after the connection is back")
+			rt.leavesNoKey("after Unlock")
+		}
+		rt.transcript.forget(p.letter)
+	}
+}
+
+// lockInterrupted accepts any error, because Lock may return at the first failure or retry until its deadline.
+func (rt *ruleTest) lockInterrupted() {
+	const what = "Lock that loses its connection while another process holds the lock"
+	holder := rt.process()
+	rt.mustLock(holder, handoffLease)
+	for succeeding := range commandsPerCall {
+		client := rt.connect()
+		client.AddHook(latency(10 * time.Millisecond)) // a failure takes time too, or retries without a pause would stop the clock
+		p := rt.processWith(client, rt.name)
+		p.wire.cutAfter(succeeding)
+		ctx, cancel := context.WithTimeout(rt.ctx, handoffLimit+apart)
+		defer cancel()
+		err := rt.await(longLease/2, async(func() error { return p.Lock(ctx, lease) }), what)
+		rt.check(err != nil, what, i18n.Text("an error"), i18n.Text("no error"))
+		rt.transcript.forget(p.letter)
+	}
+	_ = holder.Unlock(rt.ctx) // other rules check its result
+}
+
+func (rt *ruleTest) lockUsesItsTTL() {
+	for _, ttl := range []time.Duration{3 * lease, time.Minute} {
+		rt.afterEachWayToLock(rt.ctx, ttl, func() { rt.hasTTL(ttl, "TTL of the key after Lock") })
+	}
+}
+
+// lockLeavesNothing looks only for subscriptions. The bubble reports the goroutines that remain when the rule has ended.
+func (rt *ruleTest) lockLeavesNothing() {
+	rt.afterEachWayToLock(context.WithoutCancel(rt.ctx), longLease, func() {
+		time.Sleep(time.Second) // a subscription may be closed in the background
+		channels := rt.observer.PubSubChannels(rt.ctx, "*").Val()
+		rt.check(len(channels) == 0, "subscriptions after Lock", i18n.Text("none"), strings.ReplaceAll(strings.Join(channels, ", "), rt.name, shownName))
+	})
+}
+
+// afterEachWayToLock calls check after Lock has acquired a free lock, and again after it has had to wait.
+func (rt *ruleTest) afterEachWayToLock(ctx context.Context, ttl time.Duration, check func()) {
+	p, holder := rt.process(), rt.process()
+	lock := func() error { return p.Lock(ctx, ttl) }
+	rt.succeeds(briefLease, async(lock), "Lock while the lock is free")
+	check()
+	rt.mustUnlock(p)
+
+	rt.mustLock(holder, briefLease)
+	done := async(lock)
+	time.Sleep(settleTime)
+	rt.mustUnlock(holder)
+	rt.succeeds(longLease, done, "Lock after the release")
+	check()
+	rt.mustUnlock(p)
+}
+
+// twoDeadHolders gives the two holders different leases, so that a waiter cannot guess one from the other, or from its own TTL.
+func (rt *ruleTest) twoDeadHolders() {
+	const firstLease, secondLease = 2 * time.Second, 3 * time.Second
+	first := rt.process()
+	rt.mustLock(first, firstLease)
+	first.wire.Cut()
+	a, b := rt.startWaiter(rt.ctx, secondLease), rt.startWaiter(rt.ctx, secondLease)
+	second, last := rt.firstToLock(a, b, firstLease+handoffLimit)
+	second.wire.Cut()
+	rt.succeeds(rt.remaining()+handoffLimit, last.done, "Lock after the second holder has crashed")
+	rt.mustUnlock(last.process, "by a former waiter")
+	for _, dead := range []*process{first, second.process} {
+		dead.wire.Mend()
+		_ = dead.Unlock(rt.ctx) // ends its watchdog
+	}
+}

@@ -1,0 +1,77 @@
+package contract
+
+import (
+	"time"
+
+	"redislocklab/simulations/internal/i18n"
+)
+
+// RenewalRules returns further rules for a lock with Context(), which the steps of exercise 5 state. Rules omits them,
+// because other correct locks may renew and stop differently. They need a simulated clock.
+func RenewalRules() []Rule {
+	return []Rule{
+		{"renewal: only our key", i18n.Mark("A renewal changes the key only if it still has our token. One script must compare and renew."), Convention, (*ruleTest).renewsOnlyItsKey},
+		{"renewal: every third of the TTL", i18n.Mark("Every third of the TTL, the watchdog resets the key's TTL. That leaves time to try again after a failed renewal."), General, (*ruleTest).renewsEveryThird},
+		{"renewal: stops before the release", i18n.Mark("Unlock first cancels Context with cause ErrNotHeld, and only then deletes the key."), Convention, (*ruleTest).stopsBeforeRelease},
+		{"renewal: lost while the key exists", i18n.Mark("The lock is lost once 99 percent of the TTL has passed without a renewal. After a loss, every Unlock returns ErrLost, even if it deletes the key."), Convention, (*ruleTest).lostWhileKeyExists},
+	}
+}
+
+// renewsOnlyItsKey lets another process acquire the lock before a renewal, and then between two commands of a watchdog.
+func (rt *ruleTest) renewsOnlyItsKey() {
+	for _, paused := range []bool{false, true} {
+		p, resume := rt.process(), func() {}
+		rt.mustLock(p, lease)
+		if paused {
+			resume = pauseWatchdog(p)
+		}
+		rt.noError(rt.observer.Set(rt.ctx, rt.key(), "another", 2*lease).Err(), "SET")
+		resume()
+		time.Sleep(untilRenewal)
+		rt.otherLeaseIsIntact("after a renewal by the former holder")
+		_ = p.Unlock(rt.ctx) // other rules check its result
+	}
+}
+
+// renewsEveryThird accepts any interval that clearly fits into the lease twice.
+func (rt *ruleTest) renewsEveryThird() {
+	const ttl, least = 3 * time.Second, 1600 * time.Millisecond
+	p := rt.process()
+	rt.mustLock(p, ttl)
+	for end := time.Now().Add(2 * ttl); time.Now().Before(end); time.Sleep(settleTime) {
+		remaining := rt.remaining()
+		rt.check(remaining >= least, "a key with a TTL of "+ttl.String(), i18n.Sprintf("a renewal when %s are left", ttl*2/3),
+			i18n.Sprintf("only %s left", max(remaining, 0).Round(100*time.Millisecond)))
+	}
+	_ = p.Unlock(rt.ctx) // other rules check its result
+}
+
+// stopsBeforeRelease looks at Context when Redis has executed Unlock's first command, and the reply is on its way.
+func (rt *ruleTest) stopsBeforeRelease() {
+	p := rt.process()
+	for range 2 {
+		rt.mustLock(p, lease)
+		held, reply := p.Context(), p.wire.HoldReply()
+		done := async(func() error { return p.Unlock(rt.ctx) })
+		<-reply.Reached
+		cancelled := held.Err() != nil
+		reply.Go()
+		rt.succeeds(promptly, done, "Unlock by the holder") // first, so that the transcript has the command
+		rt.check(cancelled, "Context while Unlock waits for Redis to reply", i18n.Text("it to be cancelled"), i18n.Text("a context that is still active"))
+		rt.requireEnded(held, rt.errs.NotHeld, "after Unlock")
+	}
+}
+
+// lostWhileKeyExists lets no renewal succeed, and calls Unlock in the last moments of the lease.
+func (rt *ruleTest) lostWhileKeyExists() {
+	const situation = "after every renewal has failed"
+	p := rt.process()
+	for range 2 {
+		rt.mustLock(p, lease)
+		p.wire.Cut()
+		rt.awaitLoss(p.Context(), lease-time.Millisecond, situation)
+		p.wire.Mend()
+		rt.isError(p.Unlock(rt.ctx), rt.errs.Lost, "Unlock "+situation)
+		time.Sleep(lease) // the key expires if Unlock has left it
+	}
+}
