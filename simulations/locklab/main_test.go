@@ -36,6 +36,22 @@ func program(t *testing.T, folder, source string, flags ...string) (run func(fol
 	}
 }
 
+// copyRepository copies the lab into a folder whose name has a space.
+func copyRepository(t *testing.T) string {
+	clone := filepath.Join(t.TempDir(), "my lab")
+	folders, err := filepath.Glob("../../stage?_*")
+	require.NoError(t, err)
+	for _, folder := range append(folders, "../../.ci", "../../simulations") {
+		require.NoError(t, os.CopyFS(filepath.Join(clone, filepath.Base(folder)), os.DirFS(folder)))
+	}
+	for _, name := range []string{"Makefile", "go.mod", "go.sum"} {
+		text, err := os.ReadFile("../../" + name)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(clone, name), text, 0o644))
+	}
+	return clone
+}
+
 // copyLock copies the lock of a stage into a folder.
 func copyLock(t *testing.T, stage, folder string) {
 	files, err := filepath.Glob(filepath.Join("../..", stage, "*"))
@@ -56,6 +72,7 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 	require.NoError(t, err)
 	run := program(t, t.TempDir(), root) // as after go install
 	empty, shop := t.TempDir(), t.TempDir()
+	clone := copyRepository(t) // for the lesson that writes a bookmark
 	require.NoError(t, os.WriteFile(filepath.Join(shop, "go.mod"), []byte("module example.com/shop\n\ngo 1.26.0\n"), 0o644))
 	copyLock(t, "stage2_owner_token", filepath.Join(shop, "lock"))
 	copyLock(t, "stage3_lua", filepath.Join(shop, "internal", "atomic"))
@@ -76,7 +93,8 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 		{shop, "explore 3", 0, "holds   owner-only"},
 		{shop, "replay 2 AAAtBA", 0, "A deleted the lock that B holds"},
 		{shop, "play 2 aaa", 6, ""},
-		{empty, "stage1", 0, "Your turn: locklab exercise1."},
+		{clone, "stage1", 0, "Your turn: locklab exercise1."},
+		{empty, "stage1 more", 0, "stage1_setnx/lock.go"},
 		{filepath.Join(root, "simulations"), "stage1 more", 0, "../stage1_setnx/lock.go"},
 		{filepath.Join(root, "simulations"), "judge drawing", 2, "(docs/judge-your-lock.md)"},
 		{empty, "judge", 1, "judge needs more arguments: LOCK"},
@@ -91,6 +109,7 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 		require.Contains(t, output, test.output, test.command)
 		require.NotContains(t, output, "make ", test.command)
 	}
+	require.FileExists(t, filepath.Join(clone, ".bookmark"))
 }
 
 // make builds the program without its source folder, but into the clone.

@@ -17,15 +17,6 @@ import (
 	"redislocklab/simulations/internal/testlevel"
 )
 
-// copyRepository copies the lab into a folder whose name has a space.
-func copyRepository(t *testing.T) string {
-	clone := filepath.Join(t.TempDir(), "my lab")
-	require.NoError(t, os.Mkdir(clone, 0o755))
-	output, err := exec.Command("sh", "-c", `cd ../.. && cp -R .ci Makefile go.* stage* simulations "$0"`, clone).CombinedOutput()
-	require.NoError(t, err, "%s", output)
-	return clone
-}
-
 // The test is long because make compiles everything again, with its own settings.
 func TestCodeThatDoesNotCompile(t *testing.T) {
 	testlevel.Long(t)
