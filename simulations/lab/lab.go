@@ -69,7 +69,7 @@ type Lab struct {
 	progressShown bool
 	built         *userlock.Together // locks that a test has built in advance; else nil
 
-	fakeSeats func(suffix string) seatsRun // replaces testSeats in a test; else nil
+	fakeSeats func(variant string) seatsRun // replaces testSeats in a test; else nil
 }
 
 // run has the function of each command.

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -61,6 +62,15 @@ func (v *visit) beginOwnLesson() (ending string, err error) {
 // seatsOutputLines leaves room for a failing run, but not for the stacks of all goroutines.
 const seatsOutputLines = 40
 
+// shortSeatsOutput shortens the output of go test. If that is too long, it begins at the failing run, because a test's own
+// log comes first and has a line for every run.
+func shortSeatsOutput(output string) string {
+	if at := failingRun.FindStringIndex(output); at != nil && at[0] > 0 && height(output) > seatsOutputLines {
+		output = "    …\n" + output[at[0]:]
+	}
+	return beginning(evidence, 0, output).text(seatsOutputLines)
+}
+
 // finishOwnLesson checks the task of the last lesson and prints its solution. If a step is missing, it prints the output of
 // go test and its own ending instead, and returns an exit status.
 func (v *visit) finishOwnLesson() (ending string, err error) {
@@ -74,16 +84,10 @@ func (v *visit) finishOwnLesson() (ending string, err error) {
 	if err != nil {
 		return "", err
 	}
-	_, advice := v.describeSeats(state)
 	if !state.done() {
-		fmt.Fprint(v.Out, beginning(evidence, 0, output).text(seatsOutputLines))
-		page := v.path(i18n.Text("simulations/docs/your-own-code.md"))
-		advice += "\n\n" + i18n.Sprintf("If you are stuck, the solution is in `%s`. To check again: `%s`", page, v.command())
-		if err := v.printEnding(advice); err != nil {
-			return "", err
-		}
-		return "", exitStatus(1)
+		return "", cmp.Or[error](v.printMissingStep(state, output, v.command()), exitStatus(1))
 	}
+	_, advice := v.describeSeats(state)
 	if err := v.print(advice + "\n\n"); err != nil {
 		return "", err
 	}
@@ -95,6 +99,14 @@ func (v *visit) finishOwnLesson() (ending string, err error) {
 		return "", err
 	}
 	return v.endLesson(), nil
+}
+
+// printMissingStep prints the output of go test and what to do about it. The command again repeats the check.
+func (l *Lab) printMissingStep(state seatsState, output, again string) error {
+	fmt.Fprint(l.Out, shortSeatsOutput(output))
+	_, advice := l.describeSeats(state)
+	page := l.path(i18n.Text("simulations/docs/your-own-code.md"))
+	return l.printEnding(advice + "\n\n" + i18n.Sprintf("If you are stuck, the solution is in `%s`. To check again: `%s`", page, again))
 }
 
 // describeSeats returns the missing step in a few words for make progress, and in Markdown for make next.
@@ -110,7 +122,8 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 		return i18n.Text("test is skipped"), i18n.Sprintf("Your test is skipped. Remove the `t.Skip` from `%s` and follow the other TODOs there.", buyers)
 	case seatsMissed:
 		return i18n.Text("misses the bug"), i18n.Sprintf("No test catches the bug in the original `book` yet. "+
-			"In `%s`, let two buyers book, and call `run.Errorf` if they get too many seats.", buyers)
+			"In `%s`, let two buyers book, and call `run.Errorf` if they get too many seats. "+
+			"If your test does that already, remove any `MaxPause`, because it hides the bug.", buyers)
 	case seatsFalseAlarm:
 		return i18n.Text("test is wrong"), i18n.Sprintf("Your test doesn't catch the bug yet, because it also fails with a correct `book` function. "+
 			"Follow the TODOs in `%s` so that it fails only if too many seats are booked.", buyers)
@@ -119,6 +132,10 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 	case seatsCaught:
 		return i18n.Text("a test fails"), i18n.Sprintf("Your test catches the original bug. Now change `%s` until all tests pass. "+
 			"`MaxPause` would only hide the bug.", book)
+	case seatsOversold:
+		return i18n.Text("still oversells"), i18n.Sprintf("Your `book` can still book more seats than there are. "+
+			"Our test found the run above, in which two buyers each ask for two of three seats, but your test missed it. "+
+			"In `%s`, count the seats that the buyers got, and remove any `MaxPause`. Then fix `%s`.", buyers, book)
 	case seatsUnchecked:
 		return "", i18n.Text("All tests pass. Your test needs your own `book_test.go`, so the lab could not check whether it catches the original bug.")
 	default:
@@ -127,9 +144,9 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 }
 
 // printSeatsProgress prints the last lesson's part of make progress. It returns the command that leads to the task, or ""
-// if the task or the course is finished.
+// if nothing is left to do there.
 func (l *Lab) printSeatsProgress(ctx context.Context) (next string, err error) {
-	state, _, err := l.checkSeats(ctx)
+	state, output, err := l.checkSeats(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -137,10 +154,15 @@ func (l *Lab) printSeatsProgress(ctx context.Context) (next string, err error) {
 	line := fmt.Sprintf("  %s     %s%s", drawing.Pad(4, doneOrOpen(state.done())), drawing.Pad(49, i18n.Text("write a test that catches a bug, then fix it")), step)
 	fmt.Fprint(l.Out, "\n"+i18n.Text("Your own code")+"\n\n"+strings.TrimRight(line, " ")+"\n")
 	switch place := readBookmark(l.Root).next; {
-	case state.done() || place == endStop:
+	case state.done():
 		return "", nil
 	case place == solutionStop:
 		return commands.Make("next"), nil
+	case state == seatsOversold: // go test passes, and make next checks the task only in its place
+		fmt.Fprintln(l.Out)
+		err = l.printMissingStep(state, output, commands.Make("progress"))
+	case place == endStop:
+		return "", nil
 	}
-	return commands.Make("next", ownLesson), nil
+	return commands.Make("next", ownLesson), err
 }

@@ -56,6 +56,44 @@ func TestJumpGoesPastSolvedExercises(t *testing.T) {
 	require.Equal(t, "exercise 14", readBookmark(l.Root).next)
 }
 
+// A newer version of the lab can reject a solution that an earlier one has accepted.
+func TestStricterCheckKeepsTheFilesAndThePlace(t *testing.T) {
+	testlevel.Long(t)
+	l := newLearner(t, newLab(t))
+	l.solve(2)
+	l.solve(3)
+	files := func() (all []userlock.Files) {
+		for _, e := range workshop.All() {
+			files, err := e.ReaderFiles(l.Root)
+			require.NoError(t, err)
+			all = append(all, files)
+		}
+		return all
+	}
+	before := files()
+	rejectAll := func(e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {
+		judged, err := l.check(e, request)
+		judged.Findings = []userlock.Finding{{Step: "check", Verdict: verdict.Broken, Rule: "a new rule"}}
+		return judged, err
+	}
+	for _, c := range []struct {
+		place, after string
+		err          error
+	}{
+		{"exercise 2", "exercise 2", exitStatus(1)},
+		{"lesson 3", "exercise 3", nil}, // it shows the task, and the next visit shows the rule
+		{"exercise 3", "exercise 3", exitStatus(1)},
+		{endStop, endStop, nil},
+	} {
+		require.NoError(t, bookmark{next: c.place}.save(l.Root))
+		l.out.Reset()
+		require.ErrorIs(t, l.goOn("", rejectAll), c.err, c.place)
+		require.Equal(t, c.err != nil, strings.Contains(l.out.String(), "a new rule"), c.place)
+		require.Equal(t, c.after, readBookmark(l.Root).next)
+		require.Equal(t, before, files())
+	}
+}
+
 func TestCarryNamesTheFilesThatItChanges(t *testing.T) {
 	testlevel.Long(t)
 	l := newLearner(t, newLab(t))

@@ -1,18 +1,11 @@
 package lab
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"os"
-	"os/exec"
 	"slices"
 	"strings"
 	"time"
-
-	"redislocklab/simulations/internal/appcheck"
 )
 
 // These name the task of the last lesson: a test to write, and the code that it tests.
@@ -23,6 +16,14 @@ const (
 	givenTest   = "TestOneBuyer" // does not show the bug, so its failure catches nothing
 
 	seatsTimeout = 2 * time.Minute // for each of at most three runs of go test
+)
+
+// These are the variants in which go test runs. Two of them are the suffixes of other versions of bookFile.
+const (
+	asWritten       = ""
+	withStarterBook = ".starter"
+	withAnswerBook  = ".answer"
+	withOurTest     = "our test" // runs the answer's test, instead of the reader's, on the reader's book
 )
 
 // seatsState says which step of the task is missing, if any.
@@ -36,6 +37,7 @@ const (
 	seatsFalseAlarm                   // the reader's test also fails with a correct book
 	seatsFailing                      // a test fails with the reader's book
 	seatsCaught                       // the reader's test catches the bug, but a test still fails with their book
+	seatsOversold                     // all of the reader's tests pass, but ours fails with their book
 	seatsUnchecked                    // all tests pass, but they cannot run with the starter's book
 	seatsSolved
 )
@@ -63,10 +65,24 @@ func (r seatsRun) passesAny(names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return r.tests[name] == "pass" })
 }
 
-// judgeSeats returns the state of the task and the run that shows it. test runs the reader's tests with the version of
-// bookFile that has this suffix. A test catches the bug if it fails with the starter and passes with a fix.
-func judgeSeats(test func(suffix string) seatsRun) (seatsState, seatsRun) {
-	own := test("")
+// judgeSeats returns the state of the task and the run that shows it. test runs go test in one of the variants.
+// Our test has the last word, but only if it finds a failing run: it may not fit a book that the reader has redesigned.
+func judgeSeats(test func(variant string) seatsRun) (seatsState, seatsRun) {
+	state, run := judgeReadersTests(test)
+	if !state.done() {
+		return state, run
+	}
+	ours := test(withOurTest)
+	if found := failingRun.FindStringSubmatch(ours.output); found != nil && !ours.aborted {
+		ours.output = strings.TrimRight(found[1], " \n") + "\n" // the reader has no such test with which to repeat the run
+		return seatsOversold, ours
+	}
+	return state, run
+}
+
+// judgeReadersTests is judgeSeats without our test. A test catches the bug if it fails with the starter and passes with a fix.
+func judgeReadersTests(test func(variant string) seatsRun) (seatsState, seatsRun) {
+	own := test(asWritten)
 	ran, skips := own.with("pass", "fail"), len(own.with("skip")) > 0
 	switch {
 	case !own.built:
@@ -76,7 +92,7 @@ func judgeSeats(test func(suffix string) seatsRun) (seatsState, seatsRun) {
 	case len(ran) == 0 && skips:
 		return seatsSkipped, own
 	}
-	starter := test(".starter")
+	starter := test(withStarterBook)
 	failed := starter.with("fail")
 	unchecked := len(failed) == 0 && slices.ContainsFunc(ran, func(name string) bool { return starter.tests[name] == "" })
 	switch {
@@ -93,10 +109,11 @@ func judgeSeats(test func(suffix string) seatsRun) (seatsState, seatsRun) {
 	case own.passed && own.passesAny(failed):
 		return seatsSolved, own
 	}
-	if !own.passesAny(failed) {
-		if !test(".answer").passesAny(failed) {
-			return seatsFalseAlarm, starter // the answer's run would give away the fix
+	if !own.passesAny(failed) && !test(withAnswerBook).passesAny(failed) {
+		if len(own.with("fail")) > 0 { // only this run's line numbers match the reader's bookFile
+			return seatsFalseAlarm, own
 		}
+		return seatsFalseAlarm, starter // the answer's run would give away the fix
 	}
 	if own.passed { // the test that catches the bug skips the reader's book
 		return seatsSkipped, own
@@ -107,11 +124,11 @@ func judgeSeats(test func(suffix string) seatsRun) (seatsState, seatsRun) {
 // checkSeats judges the task of the last lesson without writing to its folder. If ctx is done, the error is interrupted.
 func (l *Lab) checkSeats(ctx context.Context) (seatsState, string, error) {
 	var failure error
-	state, run := judgeSeats(func(suffix string) seatsRun {
+	state, run := judgeSeats(func(variant string) seatsRun {
 		if l.fakeSeats != nil {
-			return l.fakeSeats(suffix)
+			return l.fakeSeats(variant)
 		}
-		run, err := testSeats(ctx, l.Root, suffix, seatsTimeout)
+		run, err := testSeats(ctx, l.Root, variant, seatsTimeout)
 		failure = errors.Join(failure, err)
 		return run
 	})
@@ -119,67 +136,4 @@ func (l *Lab) checkSeats(ctx context.Context) (seatsState, string, error) {
 		return state, "", interrupted
 	}
 	return state, run.output, failure
-}
-
-// testSeats runs go test with bookFile+suffix in place of bookFile. It overrides the settings that select tests or runs.
-func testSeats(ctx context.Context, root, suffix string, timeout time.Duration) (seatsRun, error) {
-	overlay, err := os.CreateTemp("", "locklab-*.json")
-	if err != nil {
-		return seatsRun{}, err
-	}
-	defer os.Remove(overlay.Name())
-	replace := map[string]string{}
-	if suffix != "" {
-		replace[bookFile] = bookFile + suffix
-	}
-	if err := errors.Join(json.NewEncoder(overlay).Encode(map[string]any{"Replace": replace}), overlay.Close()); err != nil {
-		return seatsRun{}, err
-	}
-	command := exec.CommandContext(ctx, "go", "test", "-json", "-vet=off", "-count=1", "-run=", "-skip=", "-list=", "-failfast=false",
-		"-timeout="+timeout.String(), "-overlay="+overlay.Name(), "./"+seatsFolder)
-	command.Dir, command.WaitDelay = root, 5*time.Second
-	command.Env = append(command.Environ(), "GOWORK=off", "LOCKTEST_SCHEDULE=")
-	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) } // lets go remove its temporary files
-	events, err := command.Output()
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(events) == 0 {
-		return seatsRun{}, fmt.Errorf("go test: %w\n%s", err, bytes.TrimSpace(exit.Stderr))
-	} else if err != nil && !ok {
-		return seatsRun{}, err
-	}
-	return readSeatsRun(events, err == nil), nil
-}
-
-// readSeatsRun reads the events of go test -json. If a test has failed, the output omits those that have passed.
-func readSeatsRun(stream []byte, passed bool) seatsRun {
-	type event struct{ Action, Test, Output, FailedBuild, Key string }
-	run := seatsRun{built: true, passed: passed, tests: map[string]string{}}
-	var printed []event
-	ended := false
-	for line := range bytes.Lines(stream) {
-		var e event
-		if json.Unmarshal(line, &e) != nil {
-			continue
-		}
-		e.Test, _, _ = strings.Cut(e.Test, "/") // a test ends after its subtests, so its result replaces theirs
-		switch {
-		case e.FailedBuild != "":
-			run.built = false
-		case e.Key == appcheck.AbortedAttribute:
-			run.aborted = true
-		case e.Test == "" && (e.Output == "PASS\n" || e.Output == "FAIL\n"): // ends the protocol, unless the binary dies
-			ended = true
-		case e.Output != "" && !strings.HasPrefix(e.Output, "=== "):
-			printed = append(printed, e)
-		case e.Test != "" && slices.Contains([]string{"pass", "fail", "skip"}, e.Action):
-			run.tests[e.Test] = e.Action
-		}
-	}
-	for _, e := range printed {
-		if run.tests[e.Test] != "pass" || passed && e.Test != givenTest {
-			run.output += e.Output
-		}
-	}
-	run.aborted = run.aborted || (run.built && !ended)
-	delete(run.tests, givenTest)
-	return run
 }

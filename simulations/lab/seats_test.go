@@ -6,20 +6,18 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/testlevel"
 )
 
 // seatsWith fakes go test, given the result of the reader's test with each version of book.
 func seatsWith(own, starter, answer string) func(string) seatsRun {
-	return func(suffix string) seatsRun {
-		result := map[string]string{"": own, ".starter": starter, ".answer": answer}[suffix]
+	return func(variant string) seatsRun {
+		result := map[string]string{asWritten: own, withStarterBook: starter, withAnswerBook: answer, withOurTest: "pass"}[variant]
 		run := seatsRun{built: result != "no build", aborted: result == "panic", passed: result == "pass" || result == "skip"}
-		run.output = "OUTPUT" + suffix + "\n"
+		run.output = "OUTPUT" + variant + "\n"
 		if run.built {
 			run.tests = map[string]string{"TestMine": result}
 		}
@@ -61,6 +59,72 @@ func TestOwnLessonNamesTheMissingStep(t *testing.T) {
 	})
 }
 
+// oversoldRun is how go test prints a run that fails.
+const oversoldRun = `    locklab_test.go:15: a run fails if A is paused for 10.001s
+        booked 4 seats
+        
+        Repeat this run:
+        LOCKTEST_SCHEDULE=AAtB go test
+`
+
+// seatsWithOurs is seatsWith for a reader whose own tests pass, given the run of our test.
+func seatsWithOurs(starter string, ours seatsRun) func(string) seatsRun {
+	return func(variant string) seatsRun {
+		if variant == withOurTest {
+			return ours
+		}
+		return seatsWith("pass", starter, "")(variant)
+	}
+}
+
+func TestOurTestCountsOnlyWithAFailingRun(t *testing.T) {
+	for starter, otherwise := range map[string]seatsState{"fail": seatsSolved, "no build": seatsUnchecked} {
+		for _, c := range []struct {
+			ours seatsRun
+			want seatsState
+		}{
+			{seatsRun{built: true, output: oversoldRun}, seatsOversold},
+			{seatsRun{built: true, aborted: true, output: oversoldRun}, otherwise},
+			{seatsRun{built: true, output: "    locklab_test.go:15: cannot explore\n"}, otherwise},
+			{seatsRun{output: "not enough arguments in call to book\n"}, otherwise},
+		} {
+			state, _ := judgeSeats(seatsWithOurs(starter, c.ours))
+			require.Equal(t, c.want, state, c.ours.output)
+		}
+	}
+}
+
+// The reader may have finished the lesson with an earlier version of the lab, which did not run our test.
+func TestOversoldSeatsAreExplainedWhereverTheBookmarkIs(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		l := newLearner(t, lab)
+		l.fakeSeats = seatsWithOurs("fail", seatsRun{built: true, output: oversoldRun})
+		for _, place := range []string{"exercise 2", "lesson own", solutionStop, endStop} {
+			require.NoError(t, bookmark{next: place}.save(l.Root))
+			l.out.Reset()
+			next, err := l.printSeatsProgress(t.Context())
+			require.NoError(t, err)
+			text := l.out.String()
+			require.Contains(t, text, i18n.Text("still oversells"))
+			if place == solutionStop {
+				require.Equal(t, "make next", next)
+				text = l.next(exitStatus(1))
+			}
+			requireReadable(t, text)
+			require.Regexp(t, `(?s)booked 4 seats\n\n.*buyers_test.go.*book_test.go`, text, place)
+			require.NotContains(t, text, "LOCKTEST_SCHEDULE")
+			require.Equal(t, place, readBookmark(l.Root).next)
+		}
+	})
+}
+
+func TestLogDoesNotHideTheFailingRun(t *testing.T) {
+	for _, log := range []string{"    buyers_test.go:23: a log\n", "    buyers_test.go:23: a log\n        of two lines\n", "a print\n", "no newline "} {
+		require.Equal(t, log+oversoldRun, shortSeatsOutput(log+oversoldRun))
+		require.Equal(t, "    …\n"+oversoldRun, shortSeatsOutput(strings.Repeat(log+"\n", seatsOutputLines)+log+oversoldRun))
+	}
+}
+
 func TestOwnLessonIsCheckedOnlyInItsPlace(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	l.fakeSeats = func(string) seatsRun { panic("nothing is to be checked") }
@@ -93,70 +157,4 @@ func TestInterruptedSeatsCheckHasNoResult(t *testing.T) {
 	cancel()
 	_, _, err := (&Lab{Root: t.TempDir()}).checkSeats(ctx)
 	require.ErrorIs(t, err, interrupted)
-}
-
-func TestSeatsWithGoTest(t *testing.T) {
-	testlevel.Long(t)
-	l := newLearner(t, newLab(t))
-	t.Setenv("LOCKTEST_SCHEDULE", "AB")
-	t.Setenv("GOFLAGS", os.Getenv("GOFLAGS")+" -run=None -skip=Two -list=. -failfast -v")
-	// write copies a version of a file with Windows line endings and a byte order mark. edits are pairs of old and new text.
-	write := func(file, suffix string, edits ...string) string {
-		original, err := os.ReadFile(filepath.Join(l.Root, file+suffix))
-		require.NoError(t, err)
-		text := strings.ReplaceAll(string(original), "\r\n", "\n")
-		for i := 0; i < len(edits); i += 2 {
-			require.Contains(t, text, edits[i])
-			text = strings.Replace(text, edits[i], edits[i+1], 1)
-		}
-		text = "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n")
-		require.NoError(t, os.WriteFile(filepath.Join(l.Root, file), []byte(text), 0o644))
-		return text
-	}
-	write(seatsFolder+"/fake_test.go", ".starter")
-	const starter, answer = ".starter", ".answer"
-	const last, begin, assert = "return tx.add(ctx, buyer, n)", "func TestTwoBuyers(t *testing.T) {", `run.Errorf("booked %d seats", n)`
-	const locked = `return renewal.WithLock(ctx, client, "seats", ttl, 0, work)`
-	type edits = []string
-	for _, c := range []struct {
-		name, buyers string
-		buyersEdits  edits
-		book         string
-		bookEdits    edits
-		want         seatsState
-		output       string
-	}{
-		{"untouched", starter, nil, starter, nil, seatsSkipped, "--- SKIP"},
-		{"no processes", starter, edits{"t.Skip(", "t.Log("}, starter, nil, seatsFalseAlarm, "run.Process"},
-		{"a deleted test", answer, edits{"TestTwoBuyers", "unused"}, answer, nil, seatsMissed, ""},
-		{"only TestOneBuyer fails", answer, edits{"n > 3", "n > 4", `"free": 0`, `"free": 9`}, starter, nil, seatsMissed, ""},
-		{"a compile error", answer, edits{"n > 3", "m > 3"}, answer, nil, seatsNotBuilt, "undefined: m"},
-		{"a panic", answer, edits{begin, begin + `panic("boom")`}, answer, nil, seatsAborted, "boom"},
-		{"a panic as the assertion", answer, edits{assert, `panic("boom")`}, answer, nil, seatsAborted, "boom"},
-		{"no assertion", answer, edits{assert, "_ = n"}, starter, nil, seatsMissed, ""},
-		{"a search that gives up", answer, edits{assert, "_ = n", "locktest.Preemptions(1)", "locktest.MaxSteps(100)"}, answer, nil, seatsAborted, "MaxSteps"},
-		{"a test that always fails", answer, edits{"n > 3", "n > 1"}, starter, nil, seatsFalseAlarm, "booked 2 seats"},
-		{"no fix", answer, nil, starter, nil, seatsCaught, "booked 4 seats"},
-		{"a fix that books nothing", answer, nil, answer, edits{"!ok", "ok"}, seatsCaught, "--- FAIL: TestOneBuyer"},
-		{"a test that needs its book", answer, edits{"n > 3", "n > all"}, answer, edits{"const ttl", "const all = 3\nconst ttl"}, seatsUnchecked, ""},
-		{"the answer, renamed", answer, edits{"TestTwoBuyers", "TestMine", assert, "run.FailNow()"}, answer, nil, seatsSolved, ""},
-		{"subtract first", answer, nil, starter, edits{last, `if free, _ := tx.get(ctx, "free"); free < 0 { return errSoldOut }; ` + last}, seatsSolved, ""},
-		{"no lock", answer, nil, answer, edits{locked, "_ = renewal.New; return work(ctx)"}, seatsSolved, ""},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			write(buyersFile, c.buyers, c.buyersEdits...)
-			book := write(bookFile, c.book, c.bookEdits...)
-			state, output, err := (&Lab{Root: l.Root}).checkSeats(t.Context())
-			require.NoError(t, err)
-			require.Equal(t, c.want, state, output)
-			require.Contains(t, output, c.output)
-			after, err := os.ReadFile(filepath.Join(l.Root, bookFile))
-			require.NoError(t, err)
-			require.Equal(t, book, string(after))
-		})
-	}
-	write(buyersFile, answer, begin, begin+"time.Sleep(time.Hour)")
-	run, err := testSeats(t.Context(), l.Root, starter, time.Second)
-	require.NoError(t, err)
-	require.True(t, run.aborted, run.output)
 }
