@@ -122,5 +122,6 @@ var harmless = []answer{
 	}},
 	{exercise: 2, solved: true, name: "a redundant PEXPIRE", edits: []edit{{"\t\tl.token = token\n", "l.token = token\nl.client.PExpire(ctx, key(l.name), ttl)\n"}}},
 	{exercise: 5, solved: true, name: "an Unlock that does not wait for the watchdog", edits: []edit{{"\t<-w.done\n", ""}}},
+	{exercise: 5, solved: true, name: "time.After instead of a ticker", edits: []edit{{"<-ticker.C", "<-time.After(ttl / 3)"}}},
 	{exercise: 5, solved: true, name: "a margin of 10%", edits: []edit{{"/100*99", "/100*90"}}},
 }
