@@ -128,7 +128,7 @@ var otherDesigns = []answer{
 	}
 `}}},
 	{exercise: 4, name: "a message before the release", breaks: "the rules of step 1", edits: []edit{
-		{lockHead + waitLoop + "}\n", "hint 2"}, {lockHead, lockHead + fields},
+		{"func Lock", "hint 2"},
 		{"\tdeleted, err := l.release", "\tl.client.Publish(ctx, key(l.name)+\":free\", \"\")\n\tdeleted, err := l.release"}}},
 	{exercise: 4, name: "a hundred attempts", breaks: "the rules of step 1", edits: []edit{{waitLoop, `	for range 100 {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {

@@ -106,9 +106,6 @@ var answers = []answer{
 		{getCompareDel, "deleted, err := unlock.Run(ctx, l.client, []string{key(l.name)}, l.token).Int64()\n"},
 	}},
 
-	{exercise: 4, name: "the third hint of 4", edits: []edit{
-		{lockHead + waitLoop + "}\n", "hint 2"}, {lockHead, lockHead + fields}, {"\treturn nil\n}\n", fields + "hint 3}\n"},
-	}},
 	{exercise: 4, name: "a subscription that is never closed", crash: "The lock leaves a subscription open, created at lock.go:", edits: []edit{
 		{"error {\n\tfor {\n", "error {\n\twake := l.client.Subscribe(ctx, key(l.name)+\":free\")\n\tevents := wake.ChannelWithSubscriptions()\n\tfor {\n"},
 		{"\t\tcase <-time.After(max", "\t\tcase <-events:\n\t\tcase <-time.After(max"},

@@ -31,13 +31,9 @@ var (
 	firstStep     = []edit{extendScript, {renewTodo, renewLoop}}
 	stopsAndWaits = edit{stopTodo, "w.cancel(ErrNotHeld)\n<-w.done\n"}
 	wakesAtStop   = edit{"time.Sleep(ttl / 3)", "select {\ncase <-time.After(ttl / 3):\ncase <-w.ctx.Done():\nreturn\n}"}
+	reportsLoss   = edit{"body stop", "w.cancel(ErrNotHeld)\n<-w.done\nif err := context.Cause(w.ctx); err == ErrLost {\nreturn err\n}\nreturn nil\n"}
 
-	firstStepHintOf5 = []edit{{"var unlock = ", "hint 0\nhint 1\nvar unlock = "}, {renewTodo, "hint 2"}}
-	thirdHintOf5     = []edit{
-		{"var unlock = ", "hint 0\nhint 7\nvar unlock = "},
-		{renewTodo, "hint 2"},
-		{stopTodo + "\treturn nil\n", "hint 5hint 8"},
-	}
+	thirdHintOf5 = hintSteps(5, 3, nil)
 )
 
 // stepByStep has the answers of a reader who does what each step of exercise 5 asks, and no more.
@@ -63,9 +59,6 @@ var stepByStep = []answer{
 		exercise: 5, name: "a watchdog that renews once", breaks: "the rules of step 1",
 		transcript: "A    EVAL", edits: append(slices.Clone(firstStep), edit{"err != nil || n == 0", "err != nil || n == 1"}),
 	},
-	{exercise: 5, name: "the third hint for step 1", breaks: "the rules of step 2", edits: firstStepHintOf5},
-	{exercise: 5, name: "the third hint for step 2", breaks: "the rules of step 3", edits: append(slices.Clone(firstStepHintOf5), edit{stopTodo, "hint 5"})},
-	{exercise: 5, name: "the third hint of 5", edits: thirdHintOf5},
 }
 
 // waitingUnlock returns an answer with a correct stop, and a renew that does not notice it between two renewals.
@@ -112,7 +105,7 @@ func TestLeakInTheLastRulesIsReported(t *testing.T) {
 func TestHintOf4DoesNotReturnTheErrorOfPublish(t *testing.T) {
 	hints, err := Exercises()[3].Hints(root)
 	require.NoError(t, err)
-	require.Contains(t, hints[2], "_ = client.Publish(")
+	require.Contains(t, hints[2], "_ = l.client.Publish(")
 }
 
 // The exercise does not ask for this rule, but readers copy the answer.

@@ -2,6 +2,7 @@ package workshop
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -16,7 +17,12 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// edit replaces a text that occurs once in lock.go. If old is "new " and a name, it creates that file.
+// edit replaces a text that occurs once in the exercise's file. In the new text, "hint 0" stands for the third hint's first
+// code block, and so on. These values of old have a special meaning:
+//
+//   - "new NAME" creates that file.
+//   - "func NAME" removes that method if there is one, and adds the text at the end of the file, like "end".
+//   - "body NAME" replaces that method's body.
 type edit struct{ old, new string }
 
 // answer is a reader's possible answer. It passes the exercise unless one of the fields after edits is set.
@@ -27,6 +33,8 @@ type answer struct {
 	released bool // the edits apply to the starter in testdata/released_starters
 	solved   bool // the edits apply to the exercise's answer
 	own      bool // the edits apply to testdata/own_lock.go.txt, which solves exercise 3 with other names than the starters
+
+	carried userlock.Files // the edits apply to these files, unless it is nil
 
 	breaks   string // the step at which it ends
 	rule     string // part of the rule that it breaks there
@@ -69,7 +77,11 @@ func TestAnswers(t *testing.T) {
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	all = slices.Concat(all, hinted, stepByStep, waiters, carried, mistimed, mistaken, nearMisses(), harmless)
+	checkAnswers(t, slices.Concat(all, stepByStep, waiters, renamed, mistimed, mistaken, nearMisses(), harmless))
+}
+
+// checkAnswers builds the answers together, and compares each one's result with what it expects.
+func checkAnswers(t *testing.T, all []answer) {
 	requests := make([]Request, len(all))
 	var locks []userlock.Lock
 	for i, a := range all {
@@ -140,21 +152,51 @@ func (a answer) files(t *testing.T) userlock.Files {
 		files["lock.go"], err = os.ReadFile("testdata/own_lock.go.txt")
 		require.NoError(t, err)
 	}
+	if a.carried != nil {
+		files = maps.Clone(a.carried)
+	}
 	hints, err := e.Hints(root)
 	require.NoError(t, err)
-	code := regexp.MustCompile("(?s)```\\w+\n(.*?)```").FindAllStringSubmatch(hints[2], -1)
-	for _, edit := range a.edits {
-		for i := range code { // the hint as a reader copies it
-			edit.new = strings.Replace(edit.new, fmt.Sprint("hint ", i), code[i][1], 1)
+	var pasted []string // the longer numbers come first, so that "hint 1" does not match "hint 10"
+	for i, code := range slices.Backward(codeIn(hints[2])) {
+		if a.own {
+			code = ownNames.Replace(code)
 		}
+		pasted = append(pasted, fmt.Sprint("hint ", i), code)
+	}
+	for _, edit := range a.edits {
+		edit.new = strings.NewReplacer(pasted...).Replace(edit.new)
 		if name, isNew := strings.CutPrefix(edit.old, "new "); isNew {
 			files[name] = []byte(edit.new)
 			continue
 		}
-		require.Equal(t, 1, strings.Count(string(files["lock.go"]), edit.old), "lock.go has once:\n%s", edit.old)
-		files["lock.go"] = []byte(strings.Replace(string(files["lock.go"]), edit.old, edit.new, 1))
+		files[e.File()] = []byte(edit.applyTo(t, string(files[e.File()])))
 	}
 	return files
+}
+
+var (
+	ownNames   = strings.NewReplacer("l.client", "l.server", "l.name", "l.what", "l.token", "l.id")
+	methodEdit = regexp.MustCompile(`^(func|body) (\w+)$`)
+)
+
+func (e edit) applyTo(t *testing.T, text string) string {
+	if e.old == "end" {
+		return text + "\n" + e.new
+	}
+	command := methodEdit.FindStringSubmatch(e.old)
+	if command == nil {
+		require.Equal(t, 1, strings.Count(text, e.old), "the file has once:\n%s", e.old)
+		return strings.Replace(text, e.old, e.new, 1)
+	}
+	method := regexp.MustCompile(`(?ms)^(func \(\w+ \*\w+\) ` + command[2] + `\(.*?\{\n)(.*?)^\}\n`)
+	if command[1] == "func" {
+		return method.ReplaceAllString(text, "") + "\n" + e.new
+	}
+	parts := method.FindStringSubmatch(text)
+	require.NotNil(t, parts, e.old)
+	indented := strings.ReplaceAll(e.new, "\n}", "\n\t}") // so that a later edit finds the method's end
+	return strings.Replace(text, parts[0], parts[1]+indented+"}\n", 1)
 }
 
 const root = "../.."

@@ -91,11 +91,6 @@ func pausing(name, breaks, pause string) answer {
 	return a
 }
 
-const (
-	ownFields = "client, name := l.server, l.what\n"
-	checksCtx = "\tif err := checkContext(ctx); err != nil {\n\t\treturn err\n\t}\n"
-)
-
 var (
 	ownPolling = []edit{{"func New(", lockHead + `for {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
@@ -108,38 +103,25 @@ var (
 func New(`}}
 	ignoresEndedContext = []edit{{checksCtx, "ctx = context.WithoutCancel(ctx)\n"}}
 
-	// These do what the hints of exercise 5 say. The lock of the first step never ends its goroutine.
-	ownFirstStep = slices.Concat(ownPolling, ignoresEndedContext, startsWatchdog, []edit{{"func New(", "hint 1\nfunc New("}})
-	ownWatchdog  = append(slices.Clone(startsWatchdog),
-		importing("errors"),
-		edit{"func New(", "var ErrLost = errors.New(\"lock: lost\")\n\nhint 7\nfunc New("},
-		edit{"\tgone, err :=", "hint 6hint 9gone, err :="},
-		edit{"err // still held", "errors.Join(err, lost)"},
-		edit{"ErrNotHeld // gone\n\t}\n\treturn nil\n", "errors.Join(ErrNotHeld, lost)\n}\nreturn lost\n"},
-	)
-	startsWatchdog = []edit{
-		{"type Lock struct {\n", "hint 0\ntype Lock struct {\nheld context.Context\nend context.CancelCauseFunc\ndone chan struct{}\n"},
-		{"id := rand.Text()", "id, sent := rand.Text(), time.Now()"},
-		{"\t\tl.id = id\n", ownFields + "token := id\nhint 3l.id = id\n"},
-		{"\tl.id = \"\"\n", "l.id, l.held = \"\", nil\n"},
-		{"func New(", "hint 4\nfunc New("},
-	}
+	ownWaiter = [][]edit{{{checksCtx, "hint 1"}}}
 )
 
-// carried has the answers of a reader who arrives with their own lock, and follows the hints.
-var carried = []answer{
+// ownWatchdog returns the edits with which the own lock follows the first steps of exercise 5's third hint.
+func ownWatchdog(steps int) []edit {
+	further := watchdogForOwnLock("free, err := ", "\t}\n\treturn free, err", "gone, err := ")
+	further[2] = append(further[2], importing("errors"))
+	return slices.Concat(ownPolling, ignoresEndedContext, hintSteps(5, steps, further))
+}
+
+// renamed has the answers of a reader who arrives with their own lock, and follows the hints with its names.
+var renamed = []answer{
 	{exercise: 4, own: true, name: "own lock, with the old rule for Unlock", breaks: "the contract", rule: "Unlock works even if", edits: ownPolling},
 	{exercise: 4, own: true, name: "own lock, step 1", breaks: "the rules of step 2", advice: polls, edits: slices.Concat(ownPolling, ignoresEndedContext)},
-	{exercise: 4, own: true, name: "own lock, the third hint for step 1", breaks: "the rules of step 2", advice: polls, edits: []edit{
-		{checksCtx, "hint 1"}, {"func New(", "hint 0\nfunc New("},
-	}},
-	{exercise: 4, own: true, name: "own lock, the third hint", edits: []edit{
-		{checksCtx, "hint 1"}, {"\treturn nil\n}\n", ownFields + "hint 3}\n\nhint 2"}, {lockHead, lockHead + ownFields},
-	}},
-	{exercise: 5, own: true, name: "own lock, the third hint for step 1", breaks: "the rules of step 2", edits: ownFirstStep},
-	{exercise: 5, own: true, name: "own lock, the third hint for step 2", breaks: "the rules of step 3", edits: append(slices.Clone(ownFirstStep),
-		edit{"\tgone, err :=", "hint 6gone, err :="})},
-	{exercise: 5, own: true, name: "own lock that polls, the third hint", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog)},
-	{exercise: 5, own: true, name: "own lock, Context with a value receiver", edits: slices.Concat(ownPolling, ignoresEndedContext, ownWatchdog,
-		[]edit{{"func (l *Lock) Context()", "func (l Lock) Context()"}})},
+	{exercise: 4, own: true, name: "own lock, the third hint for step 1", breaks: "the rules of step 2", advice: polls, edits: hintSteps(4, 1, ownWaiter)},
+	{exercise: 4, own: true, name: "own lock, the third hint", edits: hintSteps(4, 2, ownWaiter)},
+	{exercise: 5, own: true, name: "own lock, the third hint for step 1", breaks: "the rules of step 2", edits: ownWatchdog(1)},
+	{exercise: 5, own: true, name: "own lock, the third hint for step 2", breaks: "the rules of step 3", edits: ownWatchdog(2)},
+	{exercise: 5, own: true, name: "own lock that polls, the third hint", edits: ownWatchdog(3)},
+	{exercise: 5, own: true, name: "own lock, Context with a value receiver", edits: append(ownWatchdog(3),
+		edit{"func (l *Lock) Context()", "func (l Lock) Context()"})},
 }

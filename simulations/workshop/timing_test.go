@@ -44,14 +44,14 @@ const (
 var mistimed = []answer{
 	{
 		exercise: 5, name: "a deadline for each renewal", breaks: noFault,
-		edits: []edit{extendScript, {renewTodo, renewsWithDeadline}, {stopTodo + "\treturn nil\n", "hint 5hint 8"}},
+		edits: []edit{extendScript, {renewTodo, renewsWithDeadline}, reportsLoss},
 		advice: "The row at 8.333s shows A giving up on a renewal that had hung since 3.333s. " +
 			"Another renewal has no row, because it was still waiting for its reply when the lease expired at 10s. By default",
 	},
 	{
 		exercise: 5, name: "a check after each renewal", breaks: "the rules of step 3",
 		edits: []edit{
-			extendScript, {renewTodo, renewsWithDeadline}, {stopTodo + "\treturn nil\n", "hint 5hint 8"},
+			extendScript, {renewTodo, renewsWithDeadline}, reportsLoss,
 			{"\t\tcase <-time.After(timeLeft(sent, ttl)):\n\t\t\tw.cancel(ErrLost)\n\t\t\treturn\n", ""},
 			{"if err == nil && n == 0 {", "if err == nil && n == 0 || timeLeft(sent, ttl) <= 0 {"},
 		},
