@@ -33,7 +33,7 @@ var (
 func purposes() [][]string {
 	return [][]string{{
 		i18n.Text("Adds"), i18n.Text("one SET with NX and a TTL"), i18n.Text("an owner token"), i18n.Text("a Lua unlock script"),
-		i18n.Text("waiting, with a timeout"), i18n.Text("a watchdog that renews the lease"),
+		i18n.Text("waiting with a timeout, and recovery from lost replies"), i18n.Text("a watchdog that renews the lease"),
 	}, {
 		i18n.Text("Suitable for"), i18n.Text("learning only"), i18n.Text("learning only"), i18n.Text("short work, without waiting"),
 		i18n.Text("short work, with waiting"), i18n.Text("long work"),
