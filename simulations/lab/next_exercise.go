@@ -187,8 +187,12 @@ func (l *Lab) carry(from stop, solved userlock.Files, to workshop.Exercise) (str
 		return i18n.Sprintf("Your lock could not be copied to `%s`: %s.", l.path(to.Folder), reasonOf(err)), nil
 	}
 	after, err := to.ReaderFiles(l.Root)
-	text := i18n.Sprintf("Your lock was copied to `%s`, so you can keep building on it. If you prefer exercise %d's starter, `%s` restores it.",
-		l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))) + "\n\n"
+	message := i18n.Mark("Your lock was copied to `%s`, so you can keep building on it. If you prefer exercise %d's starter, `%s` restores it.")
+	if to.Steps != nil {
+		message = i18n.Mark("Your lock was copied to `%s`, so you can keep building on it. " +
+			"Exercise %d's starter is the easier way, because it has a skeleton with TODOs. `%s` restores it.")
+	}
+	text := fmt.Sprintf(i18n.Lookup(message), l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))) + "\n\n"
 	for _, name := range slices.Sorted(maps.Keys(before)) {
 		file := l.path(to.Folder + "/" + name)
 		if now, exists := after[name]; !exists {

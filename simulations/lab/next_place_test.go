@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -237,4 +238,16 @@ func TestLostBookmarkSkipsNoLesson(t *testing.T) {
 	require.Contains(t, l.next(nil), want)
 	require.NoError(t, os.WriteFile(file, []byte("damaged"), 0o644))
 	require.Contains(t, l.next(nil), want)
+}
+
+func TestCarryOffersTheSkeletonOfTheLongExercises(t *testing.T) {
+	l, all := newLearner(t, newLab(t)), workshop.Exercises()
+	for i, to := range all[1:5] {
+		solved, err := all[i].Solution(l.Root)
+		require.NoError(t, err)
+		text, err := l.carry(stop{exercise: &all[i]}, solved, to)
+		require.NoError(t, err)
+		require.Contains(t, text, fmt.Sprint("make reset", to.Number))
+		require.Equal(t, to.Number >= 4, strings.Contains(text, "skeleton with TODOs"), text)
+	}
 }
