@@ -16,7 +16,7 @@ import (
 )
 
 // Wherever the user puts a copy of stage 5, the timeline shows each step at the
-// line whose comment names it.
+// line whose comment names it. A lock that the user has written keeps its lines.
 func TestLinesWithACopiedLock(t *testing.T) {
 	testlevel.Long(t)
 	if runtime.GOOS == "windows" {
@@ -29,7 +29,7 @@ func TestLinesWithACopiedLock(t *testing.T) {
 		for file in renewal/*.go; do sed 's/^package renewal/package shop/' "$file" > "${file#*/}"; done`, stage))
 	output := run("go", "test", "-mod=mod", "-vet=off", "./...")
 
-	for _, file := range []string{"shop.go", "shop_test.go", "service/service.go", "endtoend/refund_test.go"} {
+	for _, file := range []string{"shop.go", "shop_test.go", "service/service.go", "endtoend/refund_test.go", "own/lock.go"} {
 		source, err := os.ReadFile(filepath.Join("testdata", "copied", file))
 		require.NoError(t, err)
 		for i, line := range strings.Split(string(source), "\n") {

@@ -11,25 +11,40 @@ import (
 	"redislocklab/simulations/stacktrace"
 )
 
-// Users copy stages 4 and 5 into any package, so only the names of the functions identify a copy.
+// Users copy stages 4 and 5 into any package, so only the names of the functions and files identify a copy.
 var (
 	// lockFunction matches WithLock, the methods of Lock, and the function literals in them.
 	lockFunction = regexp.MustCompile(`\.(WithLock|\(\*Lock\)\.\w+)\b`)
-	// stageInternals matches the methods in which those stages send a script or wait. They set a copy apart from a Lock that
-	// the user has written, whose lines matter.
-	stageInternals = regexp.MustCompile(`\.\(\*Lock\)\.(run|attemptAsync|renewOnce|renewLoop)\b`)
+	// stageInternals matches, for each file, the methods in which those stages send a script or wait. They set a copy apart
+	// from a Lock that the user has written, whose lines matter and whose methods may have the same names.
+	stageInternals = map[string]*regexp.Regexp{
+		"attempt.go": regexp.MustCompile(`\.\(\*Lock\)\.attemptAsync\b`),
+		"cluster.go": regexp.MustCompile(`\.\(\*Lock\)\.run\b`),
+		"renew.go":   regexp.MustCompile(`\.\(\*Lock\)\.(renewOnce|renewLoop)\b`),
+	}
 )
 
 // OfUser returns the frames of the application, without those inside a call of a copied stage. Like an imported stage, a
 // copy tells the reader less than the line that calls it.
 func OfUser(stack []stacktrace.Frame) []stacktrace.Frame {
-	if i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return stageInternals.MatchString(f.Function) }); i >= 0 {
+	if i := slices.IndexFunc(stack, isStageInternal); i >= 0 {
 		stack = stack[i:]
 		for len(stack) > 0 && IsLockFunction(stack[0]) {
 			stack = stack[1:]
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(stack), func(f stacktrace.Frame) bool { return !IsApplication(f) })
+}
+
+// isStageInternal reports whether a frame is in one of stageInternals. The file's name may have a prefix, as in
+// lock_cluster.go, which keeps a copy apart from the other files of its package.
+func isStageInternal(f stacktrace.Frame) bool {
+	for file, methods := range stageInternals {
+		if strings.HasSuffix(f.File, file) && methods.MatchString(f.Function) {
+			return true
+		}
+	}
+	return false
 }
 
 // IsLockFunction reports whether a frame is in a function named WithLock or in a method of a type named Lock.
