@@ -1,6 +1,7 @@
 package locktest
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -14,17 +15,13 @@ import (
 
 // These messages report how far an exploration got.
 const (
-	passes              = "all %s runs pass: %d processes, %s"
-	passesInPart        = "%s runs pass, including every run with %d processes, %s"
-	morePreempted       = "not every run with more preemptions was tried, because the work limit was reached after %s steps; locktest.MaxSteps raises it"
+	morePreempted       = "not every run with more preemptions was tried, because the work limit was reached after %s; locktest.MaxSteps raises it"
 	morePreemptedInTime = "not every run with more preemptions was tried, because go test's timeout was about to expire"
-	samplePasses        = "%s random runs pass: %d processes, %s."
 	sampleProvesLittle  = "This proves nothing about the runs that were not tried."
 	sampleIsSmall       = "Too few runs were tried: a sample should have at least %d, but go test had too little time left. Raise -timeout."
 	fewerPauses         = "only some of the pauses that last until a deadline passes or another process wakes were tried, because they take too much work; set locktest.MaxSteps to try all of them, up to that limit"
 	manyWakeUps         = "a process polled or woke up very often, so pauses and faults were not tried every time"
 	cutOff              = "a goroutine was cut off %s after the last process had returned; what it does later was not tried"
-	stopped             = "not every run was tried: %s runs used up the work limit of %s steps"
 	fittingLimit        = "locktest.Preemptions(%d) stays within the limit and passes; to try more, raise locktest.MaxSteps"
 	fewerFaults         = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with fewer faults or kinds in locktest.Faults"
 	fewerExpiries       = "raise locktest.MaxSteps, or use locktest.Preemptions(0) with locktest.Expiries(%d)"
@@ -33,26 +30,48 @@ const (
 	smallerTest         = "raise locktest.MaxSteps, or use fewer steps"
 )
 
+// These messages report how many runs were tried.
+var (
+	passes = counted{
+		one:  i18n.Mark("the only run passes: %[2]s, %[3]s"),
+		many: i18n.Mark("all %s runs pass: %s, %s"),
+	}
+	passesInPart = counted{
+		one:  i18n.Mark("%s run passes, and it is the only one with %s, %s"),
+		many: i18n.Mark("%s runs pass, including every run with %s, %s"),
+	}
+	samplePasses = counted{
+		one:  i18n.Mark("%s random run passes: %s, %s."),
+		many: i18n.Mark("%s random runs pass: %s, %s."),
+	}
+	stopped = counted{
+		one:  i18n.Mark("not every run was tried: %s run used up the work limit of %s"),
+		many: i18n.Mark("not every run was tried: %s runs used up the work limit of %s"),
+	}
+)
+
 // describePass describes the runs that were tried. The result must cover its
 // bounds.
 func describePass(result appcheck.Result, bounds appcheck.Bounds) string {
-	runs := drawing.Thousands(result.Runs)
+	tried := func(message counted) string {
+		return wrap(fmt.Sprintf(message.format(result.Runs), drawing.Thousands(result.Runs), countProcesses(result.Processes), bounds))
+	}
 	switch {
 	case bounds.Sample > 0 && result.Runs < appcheck.MinSampleRuns:
-		return wrap(i18n.Sprintf(samplePasses, runs, result.Processes, bounds)) + "\n" + wrap(i18n.Sprintf(sampleIsSmall, appcheck.MinSampleRuns))
+		return tried(samplePasses) + "\n" + wrap(i18n.Sprintf(sampleIsSmall, appcheck.MinSampleRuns))
 	case bounds.Sample > 0:
-		return wrap(i18n.Sprintf(samplePasses, runs, result.Processes, bounds)) + "\n" + wrap(i18n.Text(sampleProvesLittle))
+		return tried(samplePasses) + "\n" + wrap(i18n.Text(sampleProvesLittle))
 	case !result.Stopped && result.FewerPauses:
-		return wrap(i18n.Sprintf(passesInPart, runs, result.Processes, bounds))
+		return tried(passesInPart)
 	case !result.Stopped:
-		return wrap(i18n.Sprintf(passes, runs, result.Processes, bounds))
+		return tried(passes)
 	}
-	reason := i18n.Sprintf(morePreempted, drawing.Thousands(result.Steps))
+	reason := i18n.Sprintf(morePreempted, countSteps(result.Steps))
 	if result.OutOfTime {
 		reason = i18n.Text(morePreemptedInTime)
 	}
 	bounds.Preemptions = result.Preemptions
-	return wrap(i18n.Sprintf(passesInPart, runs, result.Processes, bounds)) + "\n" + wrap(reason)
+	return tried(passesInPart) + "\n" + wrap(reason)
 }
 
 // describeOmissions returns extra lines that say what a passing result does not
@@ -84,7 +103,7 @@ func describeStop(result appcheck.Result, bounds appcheck.Bounds) string {
 	case bounds.Expiries > 1:
 		advice = i18n.Sprintf(fewerExpiries, bounds.Expiries-1)
 	}
-	text := wrap(i18n.Sprintf(stopped, drawing.Thousands(result.Runs), drawing.Thousands(bounds.MaxSteps))) + "\n"
+	text := wrap(fmt.Sprintf(stopped.format(result.Runs), drawing.Thousands(result.Runs), countSteps(bounds.MaxSteps))) + "\n"
 	if result.Processes > 2 {
 		text += wrap(i18n.Sprintf(twoProcesses, result.Processes)) + "\n"
 	}

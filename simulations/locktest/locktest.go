@@ -1,6 +1,7 @@
 package locktest
 
 import (
+	"fmt"
 	"math"
 	"net/url"
 	"os"
@@ -235,7 +236,8 @@ func describe(f userlock.Finding) string {
 	if f.Verdict != verdict.Holds || f.Schedules == math.MaxInt {
 		return i18n.Sprintf("%s: %s", f.Bounds, f.Verdict.Word())
 	}
-	return i18n.Sprintf("%s: %s, %d schedules", f.Bounds, f.Verdict.Word(), f.Schedules)
+	result := counted{i18n.Mark("%s: %s, %d schedule"), i18n.Mark("%s: %s, %d schedules")}
+	return fmt.Sprintf(result.format(f.Schedules), f.Bounds, f.Verdict.Word(), f.Schedules)
 }
 
 // command returns a command that reruns the test from any folder in the module.

@@ -17,16 +17,32 @@ import (
 // progress and stops them before go test's timeout.
 
 const (
-	progressLine  = "... %s is still running: %s runs so far"
-	sampleLine    = "... %s is still running: %s random runs so far"
 	failureLine   = "... %s has found a failing run and is simplifying it"
 	fasterAnswer  = "For a faster answer:"
 	onePreemption = "locktest.Preemptions(1) tries far fewer runs, but misses bugs that need two interruptions"
 	shorterSleeps = "shorten long sleeps, because everything that happens during them adds runs"
 	shortSample   = "locktest.Sample(10*time.Second) tries only random runs, so it can miss any bug"
-	timedOut      = "go test's timeout was about to expire after %s runs. They pass, but the search is incomplete. To search longer, raise -timeout."
-	sampleIsCut   = "go test's timeout was about to expire after %s random runs. They pass, but locktest.Sample(%s) asks for more time. Shorten it, or raise -timeout."
 	startedLate   = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
+)
+
+// These messages report how many runs were tried so far.
+var (
+	progressLine = counted{
+		one:  i18n.Mark("... %s is still running: %s run so far"),
+		many: i18n.Mark("... %s is still running: %s runs so far"),
+	}
+	sampleLine = counted{
+		one:  i18n.Mark("... %s is still running: %s random run so far"),
+		many: i18n.Mark("... %s is still running: %s random runs so far"),
+	}
+	timedOut = counted{
+		one:  i18n.Mark("go test's timeout was about to expire after %s run. It passes, but the search is incomplete. To search longer, raise -timeout."),
+		many: i18n.Mark("go test's timeout was about to expire after %s runs. They pass, but the search is incomplete. To search longer, raise -timeout."),
+	}
+	sampleIsCut = counted{
+		one:  i18n.Mark("go test's timeout was about to expire after %s random run. It passes, but locktest.Sample(%s) asks for more time. Shorten it, or raise -timeout."),
+		many: i18n.Mark("go test's timeout was about to expire after %s random runs. They pass, but locktest.Sample(%s) asks for more time. Shorten it, or raise -timeout."),
+	}
 )
 
 const (
@@ -60,10 +76,10 @@ func (p *progress) show(soFar appcheck.Result) {
 	}
 	runs := drawing.Thousands(soFar.Runs)
 	if p.bounds.Sample > 0 {
-		fmt.Fprintln(p.output, i18n.Sprintf(sampleLine, p.test, runs))
+		fmt.Fprintln(p.output, fmt.Sprintf(sampleLine.format(soFar.Runs), p.test, runs))
 		return
 	}
-	text := i18n.Sprintf(progressLine, p.test, runs)
+	text := fmt.Sprintf(progressLine.format(soFar.Runs), p.test, runs)
 	if !p.advised && time.Since(p.began) >= adviceAfter {
 		p.advised = true
 		text += "\n" + adviseFasterTest(soFar, p.bounds)
@@ -125,9 +141,9 @@ func (limit timeout) describe(result appcheck.Result, bounds appcheck.Bounds) st
 	switch runs := drawing.Thousands(result.Runs); {
 	case result.Runs == 0 && len(lines) > 0: // the test got no time at all
 	case bounds.Sample > 0:
-		lines = append(lines, wrap(i18n.Sprintf(sampleIsCut, runs, bounds.Sample)))
+		lines = append(lines, wrap(fmt.Sprintf(sampleIsCut.format(result.Runs), runs, bounds.Sample)))
 	default:
-		lines = append(lines, wrap(i18n.Sprintf(timedOut, runs)), adviseFasterTest(result, bounds))
+		lines = append(lines, wrap(fmt.Sprintf(timedOut.format(result.Runs), runs)), adviseFasterTest(result, bounds))
 	}
 	return strings.Join(lines, "\n")
 }
