@@ -19,8 +19,8 @@ func (c Conclusion) Solution(violation Finding) (solution string) {
 	if violation.Admitted { // a rule has no conflict, and lets no lease end
 		return cmp.Or(solutionByRule[violation.RuleName], "1")
 	}
-	if violation.releasesLaterAcquisition() || violation.lacksScript() { // no lesson shows these, so the result names the fix
-		return ""
+	if violation.releasesLaterAcquisition() || violation.lacksScript() || violation.inheritsTTL() {
+		return "" // no lesson shows these, so the result names the fix
 	}
 	event := violation.conflict()
 	if race, _ := races.Find(violation.Race); c.Renews != nil && violation.byWatchdog() && !race.OneProcess {
@@ -74,6 +74,12 @@ func (f Finding) byWatchdog() bool {
 		return slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool { return e.Kind == trace.Entered && e.Actor == event.Actor })
 	}
 	return event.Kind == trace.Carried && event.DoingOf(event.Actor) == trace.Working
+}
+
+// inheritsTTL reports whether a new key has got the longer TTL of an earlier call. No process crashes in a sequence, so
+// nothing else has this conflict there.
+func (f Finding) inheritsTTL() bool {
+	return f.Sequences && f.conflict().Conflict.Kind == trace.OutlivesOwner
 }
 
 // renewsAfterFailedUnlock reports whether the lock stays for ever, and its lease has grown since its owner's Unlock failed.

@@ -19,6 +19,9 @@ func (f Finding) Remark() string {
 		return i18n.Text("A renewal arrived late and created the key again. " +
 			"It must extend the lease only if the key exists and still has its owner token.")
 	}
+	if f.inheritsTTL() {
+		return i18n.Text("Each acquisition must set the TTL that its own call asks for, even if the lock was used before.")
+	}
 	if f.acceptsErrorReply() {
 		return i18n.Text("The lock reported success although Redis had replied with an error, as a replica or a full server does. " +
 			"It must return that error, or false.")

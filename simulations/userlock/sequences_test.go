@@ -128,3 +128,15 @@ func TestNoStageIsAboutASequenceOfALockWithoutAWatchdog(t *testing.T) {
 	require.Empty(t, Conclusion{}.Solution(violation))
 	require.Equal(t, "5", Conclusion{Judged: Judged{Renews: []string{"TryLock"}}}.Solution(violation))
 }
+
+func TestInheritedTTLHasARemarkInsteadOfAStage(t *testing.T) {
+	run := trace.Trace{{Conflict: trace.Conflict{Kind: trace.OutlivesOwner}}}
+	violation := Finding{Sequences: true, Verdict: verdict.Broken, Invariant: judge.NoOrphan, Run: &verdict.Report{Trace: run}}
+	require.Equal(t, Blocked, violation.Consequence())
+	require.Empty(t, Conclusion{}.Solution(violation))
+	require.NotEmpty(t, violation.Remark())
+
+	violation.Sequences = false // a crash in a race
+	require.NotEmpty(t, Conclusion{}.Solution(violation))
+	require.Empty(t, violation.Remark())
+}

@@ -26,6 +26,7 @@ type conventions struct {
 // terms are what a success gives to the caller.
 type terms struct {
 	lease  time.Duration // 0: the lock ends with the context of the call
+	keyTTL time.Duration // that a new key gets, which may exceed the lease; 0: the key does not show the lease
 	renews bool
 	tells  bool // the lock has a Context that has not ended
 }
@@ -140,7 +141,8 @@ func (r *run) learnTerms(m method) {
 	}
 	found := terms{lease: r.subject.LeaseOf(m.ttl()), tells: success.context != nil && success.context.Err() == nil}
 	if r.conventions.keyShows {
-		found.lease = min(found.lease, (r.server.TTL(a.name.key) + gap).Round(10*gap))
+		found.keyTTL = (r.server.TTL(a.name.key) + gap).Round(10 * gap)
+		found.lease = min(found.lease, found.keyTTL)
 	}
 	freeAtOnce := func() bool { return r.witnessAcquires(a.name) && time.Since(success.at) < judge.Promptly }
 	if found.lease == 0 || freeAtOnce() {

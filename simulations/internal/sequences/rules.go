@@ -16,7 +16,7 @@ import (
 //
 //  1. Two callers never rely on one lock at the same time (checkOverlap). A caller relies on it until its Unlock, and at
 //     most until its Context ends. Without a Context, that is for its lease or, with a watchdog, until it is cut off.
-//  2. The lock becomes free if each success has had its Unlock, even one that failed (checkOrphans).
+//  2. The lock becomes free if each success has had its Unlock, even one that failed (checkOrphans, checkLease).
 //  3. The last Unlock of a holder frees the lock at once (checkReleased).
 //  4. A free lock is granted (checkRefusal), with a higher fencing token (checkFence).
 //  5. A Context does not end early without a reason (checkHolders).
@@ -29,6 +29,7 @@ const forever = 100_000 * time.Hour
 func (r *run) acquire(o *lockObject, s *step) {
 	free, offered := s.fault == noFault && r.shouldGrant(o), r.conventions.terms[s.method]
 	r.longestLease = max(r.longestLease, offered.lease)
+	createsKey := o.name.owner == nil || s == lockLate
 	var got result
 	if s == lockLate {
 		got = r.waitForRival(o)
@@ -41,6 +42,9 @@ func (r *run) acquire(o *lockObject, s *step) {
 	o.unsure = !got.ok && (o.unsure || s.fault != noFault)
 	if got.ok {
 		r.enter(o, offered, got)
+		if createsKey {
+			r.checkLease(o, s.method)
+		}
 	} else if got.err != nil && s.fault != noFault {
 		o.until = time.Time{} // the attempt may have shortened the lease, or have been undone by a release
 	}
@@ -273,27 +277,5 @@ func (r *run) checkReleased(o *lockObject) {
 			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: o, against: o.entered,
 			text: i18n.Sprintf("%s called Unlock, but its lock was not released", o.label),
 		})
-	}
-}
-
-// checkOrphans is for the end of a sequence.
-func (r *run) checkOrphans() {
-	r.pass(3 * r.longestLease)
-	for _, o := range []*lockObject{r.objects[firstObject], r.objects[otherNameObject]} {
-		n := o.name
-		keyIsGone := r.conventions.keyShows && n.owner == nil
-		if keyIsGone || len(n.callers) == 0 || r.witnessAcquires(n) {
-			continue
-		}
-		if n.owner != nil {
-			o = n.owner
-		}
-		r.pass(r.longestLease) // the first attempt may have cleaned up
-		if !r.witnessAcquires(n) && !r.over {
-			r.violate(violation{
-				severity: blocked, promise: judge.NoOrphan, conflict: trace.NeverExpires, object: o, against: o.entered,
-				text: i18n.Sprintf("%s still holds the lock several leases after its last call", o.label),
-			})
-		}
 	}
 }

@@ -2,7 +2,7 @@
 // explorer tries the interleavings.
 //
 // Start with Explore in this file. steps.go has the steps, and next_steps.go says which can follow a sequence.
-// conventions.go learns what the lock offers in its plainest use, and rules.go demands the same in every other use.
+// conventions.go learns what the lock offers in its plainest use, and rules.go and orphans.go demand the same in the others.
 // run.go executes one sequence, with the calls of object.go and the connections of process.go; late.go holds
 // requests back, scripts.go empties the script cache, and idle.go lets a year pass. record.go makes the trace of a run,
 // and outcome.go its result.
@@ -33,11 +33,12 @@
 // # Rules
 //
 // Two callers never rely on the lock at once, a free lock is granted, and Unlock frees it. A success promises a whole
-// lease, so a retry that finds its own token after a lost reply must extend the key. A caller may repeat a failed Unlock,
-// but need not, so a watchdog must not keep the lock after one. A late release must not delete a later
-// acquisition, so each one needs its own owner token. A late renewal must not bring a released lock back. An error
-// reply is not a success. After NOSCRIPT, a lock must load its script again or send the text. A lock may be
-// reentrant without extending its lease, allow only one use of an object, or end its watchdog with the context.
+// lease, so a retry that finds its own token after a lost reply must extend the key. A new key must not inherit the
+// longer TTL of an earlier call. A caller may repeat a failed Unlock, but need not, so a watchdog must not keep the lock
+// after one. A late release must not delete a later acquisition, so each one needs its own owner token. A late renewal
+// must not bring a released lock back. An error reply is not a success. After NOSCRIPT, a lock must load its script
+// again or send the text. A lock may be reentrant without extending its lease, allow only one use of an object, or end
+// its watchdog with the context.
 //
 // # Limits
 //
