@@ -183,7 +183,7 @@ func TestJudgeResultIsShort(t *testing.T) {
 		for _, judged := range results() {
 			c := judged.Conclude(lock)
 			text := judgeText(lock, c, detail{}, false)
-			require.LessOrEqual(t, strings.Count(text, "\n"), 28, text)
+			require.LessOrEqual(t, strings.Count(text, "\n"), 29, text)
 			for line := range strings.SplitSeq(text, "\n") {
 				require.LessOrEqual(t, drawing.Width(line), markdown.Width, line)
 			}

@@ -3,6 +3,7 @@ package userlock
 import (
 	"os"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,6 +61,17 @@ func TestReasonsOfTheConclusionHaveTheirOwnNextStep(t *testing.T) {
 	} {
 		c := judged.Conclude(Lock{Bounds: explorer.Bounds{Check: only(judge.Told)}})
 		require.Equal(t, []string{nextSteps[why]}, c.Guidance, why)
+	}
+}
+
+// A watchdog that never renews looks like none, and only the lock's author knows that it should have one.
+func TestAdviceSaysWhetherARenewalWasSeen(t *testing.T) {
+	for _, renews := range [][]string{nil, {"TryLock"}, {"Lock"}} {
+		for _, longWork := range []verdict.Verdict{verdict.Holds, verdict.NotJudged} {
+			c := Conclusion{Judged: Judged{Renews: renews}, Verdict: verdict.Holds, Races: []Finding{{Race: "long-work", Verdict: longWork}}}
+			advice := strings.Join(c.GuidanceInMarkdown(), "\n")
+			require.Equal(t, renews == nil, strings.Contains(advice, "\nThe judge saw no renewal. "), advice)
+		}
 	}
 }
 

@@ -56,6 +56,7 @@
 //     tries every interleaving without a fault, and only some with one. If that is still too much, the lock is not judged.
 //   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
 //     failed renewal.
+//   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.
