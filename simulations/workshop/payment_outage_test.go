@@ -10,6 +10,8 @@ import (
 
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/shop"
+	renewal "redislocklab/stage5_renewal"
 )
 
 // triesThreeTimes outlasts the faults of a run, but not an outage. It then leaves the result to giveUp.
@@ -38,6 +40,16 @@ func (c checkout) keepsItsKeyInRedis() error {
 	return c.debitThenPay(key)
 }
 
+// locksFor leaves the result to failed if it does not get the lock.
+func (c checkout) locksFor(ttl time.Duration, failed func(error) error) error {
+	lock := renewal.New(c.client, "wallet")
+	if err := lock.Lock(c.ctx, ttl); err != nil {
+		return failed(err)
+	}
+	defer lock.Unlock(c.ctx)
+	return c.debitThenPay(c.OrderID)
+}
+
 func TestPaymentAnswersThatFailOnlyWithTime(t *testing.T) {
 	testlevel.Long(t)
 	paidTwice := i18n.Sprintf("order %s costs %d, but %d was paid and %d debited", "41", 60, 120, 60)
@@ -54,6 +66,20 @@ func TestPaymentAnswersThatFailOnlyWithTime(t *testing.T) {
 				return c.triesThreeTimes(func(err error) error { return errors.Join(err, c.refund()) })
 			},
 			"no-replies", i18n.Sprintf("%d was paid, but %d debited", 60, 0),
+		},
+		"confirms if Lock fails": {
+			func(c checkout) error { return c.locksFor(30*time.Second, func(error) error { return nil }) },
+			"redis-down", i18n.Sprintf("order %s was confirmed but had not been paid", "41"),
+		},
+		"refuses if Lock fails": {
+			func(c checkout) error {
+				return c.locksFor(10*time.Second, func(error) error { return shop.ErrNoFunds })
+			},
+			"redis-down", i18n.Sprintf("order %s was refused, although the balance is %d", "41", 100),
+		},
+		"waits for a lease of ten minutes": {
+			func(c checkout) error { return c.locksFor(10*time.Minute, func(err error) error { return err }) },
+			"crash", i18n.Text("After a crash, answer again within a minute."),
 		},
 		"a key that expires": {checkout.keepsItsKeyInRedis, "next-day", paidTwice},
 		"a key with the date": {

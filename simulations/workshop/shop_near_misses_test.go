@@ -112,6 +112,6 @@ func TestNearMisses(t *testing.T) {
 		require.NotEmpty(t, result.Failure, "exercise %d, %s", c.exercise, c.situation)
 		again, err := e.Check(t, handler, s, result.Schedule)
 		require.NoError(t, err)
-		require.Equal(t, result.Failure, again.Failure)
+		require.Contains(t, again.Failure, result.Failure, "Check adds the rule")
 	}
 }

@@ -59,7 +59,7 @@ func (a handlerAnswer) find(t *testing.T) Exercise {
 
 func TestShopAnswers(t *testing.T) {
 	testlevel.Long(t)
-	all := slices.Concat(crashingHandlers, correctHandlers, wrongHandlers)
+	all := slices.Concat(crashingHandlers, correctHandlers, wrongHandlers, handlersThatBreakOneRule())
 	var locks []userlock.Lock
 	for _, a := range all {
 		locks = append(locks, a.find(t).Lock(Request{Files: a.files(t)}))
@@ -187,15 +187,19 @@ var correctHandlers = []handlerAnswer{
 		inTx("taken, err := lock.TryLock(ctx, ttl)\n"+orBusy+readStock+writeSale), "", ""},
 	{11, "locks the buyer and the stock", buyerLock + checkBuyer + stage3Lock + sell, "", ""},
 	{11, "adds a mutex", "mu.Lock(); defer mu.Unlock()\n" + stage4Lock + checkBuyer + sell, "", ""},
+	{11, "has just enough time", timeout("4*time.Second") + swap(buyerLock, "ttl", "3*time.Second") + checkBuyer + stage3Lock + sell, "", ""},
+	{11, "has the longest TTL", swap(buyerLock+checkBuyer+stage5Lock, "ttl", "time.Minute") + sell, "", ""},
 	{12, "polls", pollingLock + sell, "", ""},
 	{12, "polls fast", swap(pollingLock, "50", "10") + sell, "", ""},
 	{12, "polls at random times", swap(pollingLock, "50", "time.Duration(rand.IntN(200))") + sell, "", ""},
 	{12, "reports an error of Unlock", tryStock + orBusy + "return errors.Join(shop.Sell(ctx, db, order), lock.Unlock(ctx))", "", ""},
-	{13, "limits its wait", "ctx, cancel := context.WithTimeout(ctx, time.Second); defer cancel()\n" + stage5Lock + checkBuyer + sell, "", ""},
+	{13, "limits its wait", "wait, cancel := context.WithTimeout(ctx, time.Second); defer cancel()\n" +
+		swap(stage5Lock, "Lock(ctx", "Lock(wait") + checkBuyer + sell, "", ""},
 	{13, "takes two different locks", "{" + swap(stage5Lock, `"stock"`, "order.Buyer") + "}\n" + checkBuyer + stage5Lock + sell, "", ""},
 	{14, "needs no lock", inTx(decrement + addTicket), "", ""},
 	{14, "uses stage 1", swap(stage3Lock, "lua", "setnx") + inTx(decrement+addTicket), "", ""},
 	{14, "polls", pollingLock + inTx(decrement+addTicket), "", ""},
+	{14, "reports an error of Unlock", tryStock + orBusy + "return errors.Join(shop.SellWithConditionalUpdate(ctx, db, order), lock.Unlock(ctx))", "", ""},
 	{14, "checks a version", stage5Lock + "ctx = lock.Context(); stock, version, err := db.StockWithVersion(ctx)" + orReturn + orSoldOut +
 		inTx("if ok, _ := tx.SetStockIfVersion(ctx, stock-1, version); !ok { return shop.ErrBusy }\n"+addTicket), "", ""},
 	{14, "fences reads and writes", "return shop.SellWithToken(ctx, client, db, order)", "", ""},

@@ -14,32 +14,41 @@
 //   - one-buyer, in-turn: buyers come alone, and must be served while there are tickets.
 //   - last-ticket, two-tickets: two buyers come at once, with up to two preemptions.
 //   - slow: two more buyers come during a sale of 3 seconds.
+//   - slow-alone: a buyer who comes alone must be served by a sale of 3 seconds.
 //   - redis-error: two sales overlap, and any one request or reply of Redis is lost.
 //   - crash: a process crashes at any step, and a buyer must be served a minute later.
+//   - outage: two buyers arrive while Redis is down for 20 seconds.
 //
 // Some of them try more:
 //
 //   - late (9 to 11): two requests overlap, with one preemption. A process can be delayed by up to a second while the other
 //     sleeps, at most twice in a run.
 //   - second-visit, double-click (11, 13, 14): one buyer orders twice, later or at the same time.
-//   - retry (11): a process crashes at any step, and its buyer tries again.
-//   - outage (12): two buyers arrive while Redis is down for 20 seconds.
+//   - retry, error-retry (11, 13, 14): a process crashes at any step, or any one request or reply of Redis is lost. The
+//     buyer tries again a minute later.
+//   - slow-click, error-click (11, 13, 14): a buyer clicks again during a sale, with one preemption. The sale takes almost
+//     3 seconds, or any one request or reply of Redis is lost.
+//   - outage-click (11, 13, 14): a buyer clicks twice while Redis is down for 15 seconds.
 //   - dead-holder (12): two buyers arrive while the key of a crashed holder still exists.
 //   - long-pause, pause-two (14): a lease ends at any step. Its holder resumes before, during or after the next sale.
 //   - stall (14): a write is a minute late.
 //   - pause-click (14): one buyer sends two requests, and a process is paused beyond its lease.
 //   - commit (14): a commit returns an error, and takes effect at once, later or never.
+//   - commit-retry (14): a commit returns an error, and the buyer tries again a minute later.
+//   - long-sale (14): a buyer who comes alone must get a ticket from a sale of 20 seconds.
 //
-// Only exercise 14 has conditional writes and a unique key. A new situation goes into exercise_situations.go, and into this list.
+// Only exercise 14 has conditional writes and a unique key. A new situation goes into exercise_situations.go or
+// buyer_situations.go, and into this list.
 //
 // Exercises 15 and 16 have their own situations. In exercise 15, a run has at most one fault, or two in gives-up. double-click
 // and two-orders have up to two preemptions, click-crash has up to one, and the others have none. In click-fault and two-fault,
 // the requests overlap while a failed call waits for its timeout. In outage and no-replies, every call to the provider fails for
-// the first minute: in outage without effect, and in no-replies after it has paid.
+// the first minute: in outage without effect, and in no-replies after it has paid. In redis-down, every command to Redis fails
+// for the first minute. In crash, the client comes back after 61 seconds and must have its answer 10 seconds later.
 //
 // In exercise 16, a run has at most one fault, and only together has preemptions, up to two. clocks and slow have three
-// instances, and the others two. The calls end at most 70 seconds after the report was sent, except in whole-hour. In send-outage
-// and read-outage, every call of Send or of IsDone fails for the first minute, without effect.
+// instances, hour-fault has one, and the others two. The calls end at most 70 seconds after the last report was sent, except in
+// whole-hour. In send-outage and read-outage, every call of Send or of IsDone fails for the first minute, without effect.
 //
 // "make exercise9 RACE=crash" tries one situation, and "make exercise9 SCHEDULE=ABAc-crash" shows one of its runs. If a schedule
 // does not end with the name of a situation, the first situation in which the starter fails is used.
@@ -90,6 +99,7 @@ type Request struct {
 type Situation struct {
 	Name       string
 	Title      string // i18n.Lookup translates it
+	Rule       string // what the exercise's task demands here, shown after a failure; i18n.Lookup translates it
 	Stock      int
 	Requests   []Request
 	UniqueKey  bool          // the database rejects a second ticket of a buyer
@@ -98,8 +108,8 @@ type Situation struct {
 	Outage     time.Duration // all commands of Redis fail until then
 	Bounds     appcheck.Bounds
 
-	// Run is one run of an Application, whose situations have only a name, a title and bounds besides. It calls start once
-	// for each of at most four processes, and gets the reader's function.
+	// Run is one run of an Application, whose situations have only a name, a title, a rule and bounds besides. It calls
+	// start once for each of at most four processes, and gets the reader's function.
 	Run func(run *appcheck.Run, start func(process int) any)
 
 	resends bool          // see BoundsFor
@@ -199,7 +209,7 @@ func (s Situation) program(h Handler) appcheck.Program {
 func (s Situation) unusualErrors(errs []error) (text string) {
 	for i, err := range errs {
 		usual := errors.Is(err, shop.ErrSoldOut) || errors.Is(err, shop.ErrBusy) || errors.Is(err, shop.ErrHasTicket)
-		if err != nil && !usual && s.MinSales > 0 {
+		if err != nil && !usual && s.MinSales+s.MinTickets > 0 {
 			text += i18n.Sprintf("%s's request failed: %s", s.Requests[i].Buyer, strconv.Quote(err.Error())) + "\n"
 		}
 	}

@@ -22,18 +22,18 @@ func Exercises() []Exercise {
 				"the commit, so if you unlock before it, the next holder reads the old stock. Put the transaction inside the lock."),
 		}, {
 			Number: 11, Title: i18n.Mark("a double click buys two tickets"),
-			FailsIn: "double-click", OnePerBuyer: true, Extra: []Situation{late("Ann"), retryAfterCrash()},
+			FailsIn: "double-click", OnePerBuyer: true, Extra: []Situation{late("Ann")},
 			Taught: i18n.Mark("A lock excludes only requests that use the same lock name, and two clicks are two different orders. " +
 				"So name a lock after the data that the requests share (here, the stock), not after the request."),
 		}, {
 			Number: 12, Title: i18n.Mark("too many tickets in a rush"), Optional: true,
-			FailsIn: "last-ticket", Extra: []Situation{outage(), deadHolder()},
+			FailsIn: "last-ticket", Extra: []Situation{deadHolder()},
 		}, {
 			Number: 13, Title: i18n.Mark("a request that never ends"), Optional: true,
 			FailsIn: "one-buyer", OnePerBuyer: true,
 		}, {
 			Number: 14, Title: i18n.Mark("oversold despite a watchdog"),
-			FailsIn: "long-pause", OnePerBuyer: true, Guarded: true, Extra: []Situation{pausedClick(), unknownCommit()},
+			FailsIn: "long-pause", OnePerBuyer: true, Guarded: true, Extra: []Situation{pausedClick(), unknownCommit(), longSale(), retryAfterCommit()},
 		}, {
 			Number: 15, Title: i18n.Mark("pay once"), Lesson: "payment", FailsIn: "failed-call", Own: payment(),
 		}, {

@@ -65,6 +65,12 @@ func scheduledJob() *Application {
 			Name: "next-hour", Title: i18n.Mark("the next hour begins"),
 			Run: instances{lags: two, work: time.Second, firstMinute: 59}.run, Bounds: timed(2*reportDeadline, 0),
 		}, {
+			// A lock that is never released harms only the next report. The first one still has its five minutes.
+			Name: "hour-fault", Title: i18n.Mark("a failure, and then the next hour"),
+			Rule:   i18n.Mark("A call or a command to Redis can fail. Send the report of each period within five minutes anyway."),
+			Run:    instances{lags: three[:1], work: time.Second, firstMinute: 55}.run,
+			Bounds: timed(3*reportDeadline, faults.KindFailedCall|appcheck.LostRequest|appcheck.LostReply),
+		}, {
 			Name: "whole-hour", Title: i18n.Mark("calls until the end of the hour"),
 			Run: instances{lags: two, work: time.Second, watch: 59*time.Minute + 30*time.Second}.run, Bounds: timed(time.Hour+reportDeadline, 0),
 		}},
@@ -145,6 +151,9 @@ func (s instances) isOpen(r dueReport, state reportState) bool {
 func (r dueReport) damage(state reportState, faults int) string {
 	faults += state.failures
 	switch {
+	case state.starts > 1 && faults == 0 && state.stoppedAfter > 0:
+		return i18n.Sprintf("report %s was started %d times because Send's context allowed it only %s, but a report can take up to 90 seconds",
+			r.period, state.starts, trace.Seconds(state.stoppedAfter))
 	case state.starts > 1 && faults == 0:
 		return i18n.Sprintf("report %s was started %d times, although nothing failed", r.period, state.starts)
 	case state.starts > 1+faults:
@@ -171,6 +180,8 @@ type reportState struct {
 	failures  int       // calls that have failed in an outage
 	firstSent time.Time // zero: not sent
 	done      bool      // the database has its record
+
+	stoppedAfter time.Duration // how long the last Send that its context stopped had worked; 0: there was none
 }
 
 func (r *reportsModel) state(period string) reportState {
@@ -203,9 +214,12 @@ func (r *reportsModel) Send(ctx context.Context, period string) error {
 	appcheck.Step(ctx, i18n.Sprintf("start the report %s", period))
 	r.update(period, func(s *reportState) { s.starts++ })
 	if r.work > 0 {
+		began := time.Now()
 		select {
 		case <-time.After(r.work):
 		case <-ctx.Done():
+			r.update(period, func(s *reportState) { s.stoppedAfter = time.Since(began) })
+			appcheck.Note(ctx, i18n.Sprintf("Send stops: %v", ctx.Err()))
 			return ctx.Err()
 		}
 	}

@@ -2,6 +2,7 @@ package shopcheck
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -101,6 +102,21 @@ func waitingForLock(job Job) Job {
 	}
 }
 
+// leaking runs first and then last under a watchdog, which keeps the lock for ever if last fails.
+func leaking(first, last Job) Job {
+	return func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
+		lock := renewal.New(client, "report")
+		if taken, err := lock.TryLock(ctx, 10*time.Second); !taken {
+			return err
+		}
+		err := first(ctx, client, reports, period)
+		if err == nil && last(ctx, client, reports, period) != nil {
+			return nil
+		}
+		return errors.Join(err, lock.Unlock(ctx))
+	}
+}
+
 type unlocking bool
 
 const unlocks, neverUnlocks unlocking = true, false
@@ -137,6 +153,22 @@ func TestShortRunKeepsEveryStartOfAReport(t *testing.T) {
 	}
 }
 
+func TestShortDeadlineIsNamedAsTheCause(t *testing.T) {
+	testlevel.Long(t)
+	job := func(ctx context.Context, client *redis.Client, reports shop.Reports, period string) error {
+		ctx, cancel := context.WithTimeout(ctx, time.Minute)
+		defer cancel()
+		return withLease(2*time.Minute, unlocks, unlessDone(inOrder(sendReport, markDone)))(ctx, client, reports, period)
+	}
+	e, _ := ExerciseIn("simulations/shop/exercise16")
+	s, err := e.FindSituation("slow")
+	require.NoError(t, err)
+	result, err := e.Check(t, Handler{Start: func(int) any { return job }}, s, "")
+	require.NoError(t, err)
+	require.Contains(t, result.Failure, "Send's context allowed it only 60s")
+	require.Contains(t, Timeline(result), i18n.Sprintf("Send stops: %v", context.DeadlineExceeded))
+}
+
 func TestJobAnswers(t *testing.T) {
 	const enough = 2 * time.Minute
 	sendAndMark := inOrder(sendReport, markDone)
@@ -162,6 +194,7 @@ func TestJobAnswers(t *testing.T) {
 		{"marks after two tries", "send-outage", withLease(enough, unlocks, unlessDone(inOrder(ignoringError(withRetry(sendReport)), markDone)))},
 		{"marks if IsDone fails", "read-outage", withLease(enough, unlocks, inOrder(takingErrorFor(true, sendReport), markDone))},
 		{"has one record for all periods", "next-hour", withLease(enough, unlocks, recordedInRedis(oneKey, 0))},
+		{"keeps the lock if MarkDone fails", "hour-fault", leaking(unlessDone(sendReport), unlessDone(markDone))},
 		{"keeps the lock for four minutes", "whole-hour", withLease(4*time.Minute, neverUnlocks, sendReport)},
 	} {
 		t.Run(answer.name, func(t *testing.T) {

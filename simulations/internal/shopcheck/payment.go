@@ -32,6 +32,7 @@ func payment() *Application {
 	comesBack := checkouts{funds: 100, orders: one.orders, comesBack: afterRecovery}
 	down := checkouts{funds: 100, orders: one.orders, down: callOutage}
 	silent := checkouts{funds: 100, orders: one.orders, silent: callOutage, givesUp: true}
+	noRedis := checkouts{funds: 100, orders: one.orders, redisDown: callOutage}
 	nextDay := checkouts{funds: 100, orders: one.orders, givesUp: true, comesBack: day}
 	lastClick := checkouts{funds: 100, orders: click.orders, givesUp: true}
 
@@ -49,8 +50,17 @@ func payment() *Application {
 			inTurn.situation("in-turn", i18n.Mark("3 orders in turn, with money for 2"), within(0)),
 			one.situation("failed-call", i18n.Mark("a payment or a commit fails"), within(failedCall)),
 			givesUp.situation("gives-up", i18n.Mark("up to 2 faults, and the client gives up"), twoFaults),
-			comesBack.situation("crash", i18n.Mark("a crash, and the client comes back"), within(crash)),
+			{
+				Name: "crash", Title: i18n.Mark("a crash, and the client comes back"),
+				Rule: i18n.Mark("After a crash, answer again within a minute."),
+				Run:  comesBack.run, Bounds: timed(afterRecovery+10*time.Second, crash),
+			},
 			one.situation("redis-error", i18n.Mark("a Redis request or reply is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
+			{
+				Name: "redis-down", Title: i18n.Mark("Redis is down for a minute"),
+				Rule: i18n.Mark("Answer with nil if the order is paid, and with ErrNoFunds if the balance is too low. Commands to Redis can fail."),
+				Run:  noRedis.run, Bounds: within(0),
+			},
 			down.situation("outage", i18n.Mark("the provider is down for a minute"), within(0)),
 			silent.situation("no-replies", i18n.Mark("Pay pays without replying for a minute"), within(0)),
 			nextDay.situation("next-day", i18n.Mark("a fault, and a retry a day later"), timed(day+time.Hour, failedCall|crash)),
@@ -71,6 +81,7 @@ type checkouts struct {
 	comesBack time.Duration // when it repeats its open requests at another process; 0: never
 
 	down, silent time.Duration // for how long the provider is so
+	redisDown    time.Duration // for how long all commands to Redis fail
 }
 
 func (c checkouts) situation(name, title string, bounds appcheck.Bounds) Situation {
@@ -88,6 +99,9 @@ func (c checkouts) run(run *appcheck.Run, start func(process int) any) {
 	process := func(i int, requests []*paymentRequest, waits ...time.Duration) {
 		checkout := start(i).(Checkout)
 		run.Process(func(ctx context.Context, client *redis.Client) {
+			if c.redisDown > 0 {
+				client.AddHook(failUntil(time.Now().Add(c.redisDown)))
+			}
 			for _, r := range requests {
 				customer.send(ctx, client, checkout, r, waits)
 			}
@@ -146,7 +160,11 @@ func (c *customer) send(ctx context.Context, client *redis.Client, checkout Chec
 		if sent {
 			appcheck.Step(ctx, i18n.Sprintf("receives a retry of order %s", r.order))
 		}
-		if c.record(r, checkout(ctx, client, c.wallet, c.provider, shop.Payment{OrderID: r.order, Amount: Price})) {
+		err := checkout(ctx, client, c.wallet, c.provider, shop.Payment{OrderID: r.order, Amount: Price})
+		if errors.Is(err, shop.ErrNoFunds) {
+			appcheck.Note(ctx, i18n.Sprintf("answers order %s with ErrNoFunds", r.order))
+		}
+		if c.record(r, err) {
 			return
 		}
 	}
@@ -186,7 +204,9 @@ func (c *customer) damage(funds int, needsAnswers bool) string {
 		return i18n.Sprintf("order %s was confirmed but had not been paid", c.unpaid[0])
 	}
 	settled := !slices.ContainsFunc(c.requests, func(r *paymentRequest) bool { return !r.answered })
-	damage := books{funds: funds, balance: c.wallet.balance, paid: c.provider.paid, refused: c.refused, settled: settled}.damage()
+	damage := books{
+		funds: funds, balance: c.wallet.balance, stored: c.wallet.orders, paid: c.provider.paid, refused: c.refused, settled: settled,
+	}.damage()
 	if damage == "" && needsAnswers && len(c.abandoned) > 0 {
 		r := c.abandoned[0]
 		return i18n.Sprintf("order %s never gets an answer; its last error is %s", r.order, strconv.Quote(r.lastError))
@@ -199,10 +219,11 @@ const Price = 60
 
 // books is the money after a run of the payment.
 type books struct {
-	funds, balance int            // of the wallet, before and after
-	paid           map[string]int // by order
-	refused        []string       // the orders that got shop.ErrNoFunds
-	settled        bool           // every request has an answer
+	funds, balance int             // of the wallet, before and after
+	stored         map[string]bool // the wallet's orders
+	paid           map[string]int  // by order
+	refused        []string        // the orders that got shop.ErrNoFunds
+	settled        bool            // every request has an answer
 }
 
 // damage says what is wrong with the books, in the language of the output; "": nothing. A debit without its payment is
@@ -215,12 +236,15 @@ func (b books) damage() string {
 		}
 		paid += Price
 	}
+	debitedTooMuch := b.settled && paid < debited
 	for _, order := range b.refused {
 		if b.paid[order] > 0 {
 			return i18n.Sprintf("order %s was refused for lack of funds but was paid", order)
 		}
+		if b.stored[order] && debitedTooMuch {
+			return i18n.Sprintf("order %s was answered with ErrNoFunds, although the balance was not too low: %d was paid, but %d debited", order, paid, debited)
+		}
 	}
-	debitedTooMuch := b.settled && paid < debited
 	switch {
 	case paid > debited || debitedTooMuch:
 		return i18n.Sprintf("%d was paid, but %d debited", paid, debited)
