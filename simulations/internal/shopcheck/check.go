@@ -48,7 +48,8 @@
 //
 // In exercise 16, a run has at most one fault, and only together has preemptions, up to two. clocks and slow have three
 // instances, hour-fault has one, and the others two. The calls end at most 70 seconds after the last report was sent, except in
-// whole-hour. In send-outage and read-outage, every call of Send or of IsDone fails for the first minute, without effect.
+// whole-hour. In send-outage and read-outage, every call of Send or of IsDone fails for the first minute, without effect. In
+// hour-fault, the run begins five minutes before the next hour, and any one call, request or reply fails.
 //
 // "make exercise9 RACE=crash" tries one situation, and "make exercise9 SCHEDULE=ABAc-crash" shows one of its runs. If a schedule
 // does not end with the name of a situation, the first situation in which the starter fails is used.
