@@ -26,9 +26,9 @@
 //   - second-visit, double-click (11, 13, 14): one buyer orders twice, later or at the same time.
 //   - retry, error-retry (11, 13, 14): a process crashes at any step, or any one request or reply of Redis is lost. The
 //     buyer tries again a minute later.
-//   - slow-click, error-click (11, 13, 14): a buyer clicks again during a sale, with one preemption. The sale takes almost
+//   - slow-click, error-click (11, 13): a buyer clicks again during a sale, with one preemption. The sale takes almost
 //     3 seconds, or any one request or reply of Redis is lost.
-//   - outage-click (11, 13, 14): a buyer clicks twice while Redis is down for 15 seconds.
+//   - outage-click (11, 13): a buyer clicks twice while Redis is down for 15 seconds.
 //   - dead-holder (12): two buyers arrive while the key of a crashed holder still exists.
 //   - long-pause, pause-two (14): a lease ends at any step. Its holder resumes before, during or after the next sale.
 //   - stall (14): a write is a minute late.
