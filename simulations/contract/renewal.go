@@ -13,7 +13,7 @@ func RenewalRules() []Rule {
 		{"renewal: only our key", i18n.Mark("A renewal changes the key only if it still has our token. One script must compare and renew."), Convention, (*ruleTest).renewsOnlyItsKey},
 		{"renewal: every third of the TTL", i18n.Mark("Every third of the TTL, the watchdog resets the key's TTL. That leaves time to try again after a failed renewal."), General, (*ruleTest).renewsEveryThird},
 		{"renewal: stops before the release", i18n.Mark("Unlock first cancels Context with cause ErrNotHeld, and only then deletes the key."), Convention, (*ruleTest).stopsBeforeRelease},
-		{"renewal: lost while the key exists", i18n.Mark("The lock is lost once 99 percent of the TTL has passed without a renewal. After a loss, every Unlock returns ErrLost, even if it deletes the key."), Convention, (*ruleTest).lostWhileKeyExists},
+		{"renewal: lost while the key exists", i18n.Mark("The lock is lost once 99 percent of the TTL has passed without a renewal. After a loss, Unlock returns ErrLost, even if it deletes the key."), Convention, (*ruleTest).lostWhileKeyExists},
 	}
 }
 
