@@ -37,6 +37,8 @@
 //   - commit-retry (14): a commit returns an error, and the buyer tries again a minute later.
 //   - long-sale (14): a buyer who comes alone must get a ticket from a sale of 20 seconds.
 //
+// Lock retries for one TTL, so a handler that ignores its error can pass if the TTL is longer than these outages.
+//
 // Only exercise 14 has conditional writes and a unique key. A new situation goes into exercise_situations.go or
 // buyer_situations.go, and into this list.
 //
