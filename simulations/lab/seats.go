@@ -74,7 +74,8 @@ func judgeSeats(test func(variant string) seatsRun) (seatsState, seatsRun) {
 	}
 	ours := test(withOurTest)
 	if found := failingRun.FindStringSubmatch(ours.output); found != nil && !ours.aborted {
-		ours.output = strings.TrimRight(found[1], " \n") + "\n" // the reader has no such test with which to repeat the run
+		// The reader doesn't have our test, so its file name and the command that repeats the run would be of no use.
+		ours.output = "    " + strings.TrimRight(found[1], " \n") + "\n"
 		return seatsOversold, ours
 	}
 	return state, run

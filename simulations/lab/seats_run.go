@@ -111,6 +111,6 @@ func readSeatsRun(stream []byte, passed bool) seatsRun {
 	return run
 }
 
-// failingRun matches the log entry in which locktest.Explore reports a failing run. Its group omits the last two lines,
-// which say how to repeat the run.
-var failingRun = regexp.MustCompile(`( {4}\S+\.go:\d+: .*\n(?: {8}.*\n)*?).*\n {8}LOCKTEST_SCHEDULE=`)
+// failingRun matches the log entry in which locktest.Explore reports a failing run. Its group omits the test's file and
+// the last two lines, which say how to repeat the run.
+var failingRun = regexp.MustCompile(` {4}\S+\.go:\d+: (.*\n(?: {8}.*\n)*?).*\n {8}LOCKTEST_SCHEDULE=`)

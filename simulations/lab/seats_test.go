@@ -112,7 +112,7 @@ func TestOversoldSeatsAreExplainedWhereverTheBookmarkIs(t *testing.T) {
 			}
 			requireReadable(t, text)
 			require.Regexp(t, `(?s)booked 4 seats\n\n.*buyers_test.go.*book_test.go`, text, place)
-			require.NotContains(t, text, "LOCKTEST_SCHEDULE")
+			require.NotRegexp(t, "LOCKTEST_SCHEDULE|locklab_test", text)
 			require.Equal(t, place, readBookmark(l.Root).next)
 		}
 	})
