@@ -113,14 +113,15 @@ func (rt *ruleTest) afterEachWayToLock(ctx context.Context, ttl time.Duration, c
 }
 
 // twoDeadHolders gives the two holders different leases, so that a waiter cannot guess one from the other, or from its own TTL.
+// Neither is a whole number of seconds, so a waiter that rounds them up is late.
 func (rt *ruleTest) twoDeadHolders() {
-	const firstLease, secondLease = 2 * time.Second, 3 * time.Second
+	const firstLease, secondLease = 2400 * time.Millisecond, 3400 * time.Millisecond
 	first := rt.process()
 	rt.mustLock(first, firstLease)
-	first.wire.Cut()
+	first.crash()
 	a, b := rt.startWaiter(rt.ctx, secondLease), rt.startWaiter(rt.ctx, secondLease)
 	second, last := rt.firstToLock(a, b, firstLease+handoffLimit)
-	second.wire.Cut()
+	second.crash()
 	rt.succeeds(rt.remaining()+handoffLimit, last.done, "Lock after the second holder has crashed")
 	rt.mustUnlock(last.process, "by a former waiter")
 	for _, dead := range []*process{first, second.process} {

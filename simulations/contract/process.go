@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/frames"
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/locks"
 )
 
@@ -79,6 +80,12 @@ func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
 
 // Context calls Context. Only the rules of contextContract use it.
 func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }
+
+// crash makes the process look dead to Redis and to the other processes, until its wire is mended.
+func (p *process) crash() {
+	p.transcript.add(p.letter, line{text: i18n.Text("crashes")})
+	p.wire.Cut()
+}
 
 // On the simulated clock, settleTime passes only when all goroutines are blocked. In real time, a busy machine may
 // need longer, so a rule also waits for the condition that it relies on.

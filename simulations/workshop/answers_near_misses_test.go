@@ -38,14 +38,19 @@ func unlockMistakes() []answer {
 			{"\treturn l.client.Del(", "\tl.token = \"\"\n\treturn l.client.Del("},
 		}},
 	}
-	staysHeld := edit{clearsToken, "if deleted == 0 && l.client.Exists(ctx, key(l.name)).Val() == 1 {\nreturn ErrNotHeld\n}\n" + clearsToken}
+	const keepsToken = "if deleted == 0 && l.client.Exists(ctx, key(l.name)).Val() == 1 {\nreturn ErrNotHeld\n}\n"
+	staysHeld := edit{clearsToken, keepsToken + clearsToken}
 	for exercise, breaks := range map[int]string{2: contract, 3: contract, 4: contract, 6: "the rest of the contract", 7: contract, 8: contract} {
 		all = append(all, answer{
 			exercise: exercise, name: "still held after another token", breaks: breaks, rule: "can acquire the lock again",
 			story: "already held", edits: []edit{staysHeld},
 		})
 	}
-	return all
+	const clearsTokenOf5 = "\tl.token = \"\"\n"
+	return append(all, answer{
+		exercise: 5, name: "still held after another token", breaks: contract, rule: "can acquire the lock again", story: "already held",
+		edits: []edit{{clearsTokenOf5, keepsToken + clearsTokenOf5}},
+	})
 }
 
 var lockMistakes = []answer{
@@ -67,6 +72,9 @@ var lockMistakes = []answer{
 		{"\tfor {\n", "\tvar expiry <-chan time.Time\n\tfor {\n"},
 		{untilExpiry, "expiry"},
 		{"\t\tselect {\n", "if expiry == nil {\nexpiry = " + untilExpiry + "\n}\nselect {\n"},
+	}},
+	{exercise: 4, name: "a sleep of whole seconds", breaks: "the rules of step 1", rule: "when the lease ends", edits: []edit{
+		{".PTTL(", ".TTL("}, {untilExpiry, "time.After(max(left, time.Second))"},
 	}},
 	{exercise: 4, name: "a sleep of one TTL", breaks: "holder-crash", edits: []edit{{untilExpiry, "time.After(ttl + 0*left)"}}},
 	{exercise: 4, name: "TTL instead of PTTL", breaks: "the rules of step 2", rule: "at most 12 commands", advice: polls, edits: []edit{{".PTTL(", ".TTL("}}},

@@ -84,7 +84,7 @@ func TestStepsOfExercise4EndAfterTheirChecks(t *testing.T) {
 	e := Exercises()[3]
 	list := e.checklist()
 	require.Contains(t, list.Races, "holder-crash", "the races come before the rules of step 1")
-	require.Contains(t, list.LastRaces, e.Steps[1].LastCheck, "the last races come after the explorations")
+	require.Equal(t, list.LastRaces[len(list.LastRaces)-1], e.Steps[1].LastCheck, "the last races come after the explorations")
 }
 
 func TestLeakInTheLastRulesIsReported(t *testing.T) {
