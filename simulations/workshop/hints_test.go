@@ -109,7 +109,7 @@ func followHints(t *testing.T, first, last int) (all []answer) {
 func TestThirdHintsWorkAsPrinted(t *testing.T) {
 	testlevel.Long(t)
 	checkAnswers(t, slices.Concat(
-		followHints(t, 1, 5), followHints(t, 2, 2), followHints(t, 3, 5), followHints(t, 4, 4), followHints(t, 5, 5), paymentHints(),
+		followHints(t, 1, 5), followHints(t, 2, 2), followHints(t, 3, 5), followHints(t, 4, 5), followHints(t, 5, 5), paymentHints(),
 	))
 }
 
