@@ -112,8 +112,9 @@
 //     up before its lease expires, so let one of them sleep for longer than the
 //     lease before it begins.
 //   - If go test's timeout cuts a report short, its timeline can point into a
-//     copied lock instead of at its caller. A replay shows the caller. It also
-//     points there if you rename the copy's files, other than by a prefix.
+//     copied lock instead of at its caller. A replay shows the caller.
+//   - A timeline also points into a copied lock if you rename its files, other
+//     than by adding a prefix.
 //   - A process that gets the same reply more than ten times at one instant is
 //     put to sleep for 100 ms so that time can pass.
 //   - If several cases of a select are ready, Go picks one at random. Explore
