@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -85,7 +84,10 @@ func (v *visit) finishOwnLesson() (ending string, err error) {
 		return "", err
 	}
 	if !state.done() {
-		return "", cmp.Or[error](v.printMissingStep(state, output, v.command()), exitStatus(1))
+		if err := v.printMissingStep(state, output, v.command()); err != nil {
+			return "", err
+		}
+		return "", exitStatus(1)
 	}
 	_, advice := v.describeSeats(state)
 	if err := v.print(advice + "\n\n"); err != nil {
@@ -135,7 +137,7 @@ func (l *Lab) describeSeats(state seatsState) (step, advice string) {
 	case seatsOversold:
 		return i18n.Text("still oversells"), i18n.Sprintf("Your `book` can still book more seats than there are. "+
 			"Our test found the run above, in which two buyers each ask for two of three seats, but your test missed it. "+
-			"In `%s`, count the seats that the buyers got, and remove any `MaxPause`. Then fix `%s`.", buyers, book)
+			"In `%s`, count the seats that the buyers got, and remove any `MaxPause`, because it only hides the bug. Then fix `%s`.", buyers, book)
 	case seatsUnchecked:
 		return "", i18n.Text("All tests pass. Your test needs your own `book_test.go`, so the lab could not check whether it catches the original bug.")
 	default:

@@ -65,7 +65,9 @@ func writeSeatsOverlay(root, variant, temp string) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		text = bytes.ReplaceAll(text, []byte("func Test"), []byte("func "+ourPrefix))
+		if variant == withOurTest {
+			text = bytes.ReplaceAll(text, []byte("func Test"), []byte("func "+ourPrefix))
+		}
 		replace[file] = filepath.Join(temp, filepath.Base(file))
 		if err := os.WriteFile(replace[file], text, 0o644); err != nil {
 			return "", err

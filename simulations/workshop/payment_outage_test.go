@@ -79,7 +79,7 @@ func TestPaymentAnswersThatFailOnlyWithTime(t *testing.T) {
 		},
 		"waits for a lease of ten minutes": {
 			func(c checkout) error { return c.locksFor(10*time.Minute, func(err error) error { return err }) },
-			"crash", i18n.Text("After a crash, answer again within a minute."),
+			"crash", "After a crash, answer again within a minute.",
 		},
 		"a key that expires": {checkout.keepsItsKeyInRedis, "next-day", paidTwice},
 		"a key with the date": {

@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/shop"
@@ -112,6 +113,9 @@ func TestNearMisses(t *testing.T) {
 		require.NotEmpty(t, result.Failure, "exercise %d, %s", c.exercise, c.situation)
 		again, err := e.Check(t, handler, s, result.Schedule)
 		require.NoError(t, err)
-		require.Contains(t, again.Failure, result.Failure, "Check adds the rule")
+		if s.Rule != "" {
+			result.Failure += i18n.Sprintf("The rule: %s", s.Rule) + "\n"
+		}
+		require.Equal(t, result.Failure, again.Failure)
 	}
 }

@@ -14,7 +14,8 @@ import (
 // retryAfterCrash breaks a handler that remembers its buyers outside of the transaction, or locks them for too long.
 func retryAfterCrash() Situation {
 	return Situation{
-		Name: "retry", Title: i18n.Mark("a crash, and the buyer tries again"), Rule: i18n.Mark("After a crash, sell again within a minute."),
+		Name: "retry", Title: i18n.Mark("a crash, and the buyer tries again"),
+		Rule:  i18n.Mark("After a crash, sell again within a minute. Sell at most one ticket to each buyer."),
 		Stock: 2, Requests: spaced(afterRecovery, "Ann", "Ann"), MinTickets: 1, Bounds: crash().Bounds,
 	}
 }
@@ -23,7 +24,7 @@ func retryAfterCrash() Situation {
 func retryAfterError() Situation {
 	s := retryAfterCrash()
 	s.Name, s.Title, s.Bounds = "error-retry", i18n.Mark("a Redis error, and the buyer tries again"), redisError().Bounds
-	s.Rule = i18n.Mark("Release your own locks and serve a buyer who comes alone, even after an error.")
+	s.Rule = i18n.Mark("Release your own locks and serve a buyer who comes alone, even after an error. Sell at most one ticket to each buyer.")
 	return s
 }
 

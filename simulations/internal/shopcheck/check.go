@@ -102,7 +102,7 @@ type Request struct {
 type Situation struct {
 	Name       string
 	Title      string // i18n.Lookup translates it
-	Rule       string // what the exercise's task demands here, shown after a failure; i18n.Lookup translates it
+	Rule       string // what the exercise's task demands here, shown after any failure; i18n.Lookup translates it
 	Stock      int
 	Requests   []Request
 	UniqueKey  bool          // the database rejects a second ticket of a buyer

@@ -52,7 +52,7 @@ func payment() *Application {
 			givesUp.situation("gives-up", i18n.Mark("up to 2 faults, and the client gives up"), twoFaults),
 			{
 				Name: "crash", Title: i18n.Mark("a crash, and the client comes back"),
-				Rule: i18n.Mark("After a crash, answer again within a minute."),
+				Rule: i18n.Mark("Pay an order at most once, never without its debit, and answer with nil only if it is paid. After a crash, answer again within a minute."),
 				Run:  comesBack.run, Bounds: timed(afterRecovery+10*time.Second, crash),
 			},
 			one.situation("redis-error", i18n.Mark("a Redis request or reply is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
