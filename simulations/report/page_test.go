@@ -66,7 +66,7 @@ func (c *chromium) visit(address string) {
 	c.t.Helper()
 	run[any](c, `new Promise(shown => {
 		addEventListener('hashchange', shown, { once: true });
-		if (location.hash === '#' + %q) shown(); else location.hash = %[1]q;
+		if (location.hash.slice(1) === %q) shown(); else location.hash = %[1]q;
 	}).then(() => {})`, address)
 }
 

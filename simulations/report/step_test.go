@@ -40,6 +40,7 @@ func TestThePageOpensAtTheStepThatItHighlights(t *testing.T) {
 		};
 	})()`
 	c.open(file, "")
+	c.visit("") // is already open, so no event follows
 	for address, want := range map[string]position{
 		"":                         {9, 9, 13, 4, true},
 		"races":                    {9, 9, 13, 4, true},
