@@ -69,9 +69,9 @@ func failedWaits(p printed) []badCase {
 	case "redislock": // it returns the first error that outlasts the client's retries
 		return append(cases, dead, deadAndBrief)
 	case "rueidislock":
-		deadAndBrief.atLeast, deadAndBrief.atMost = dayTTL/2, dayTTL+2*dayWait // it overruns the wait
-		fullMemory.work, fullMemory.want = nil, want.timedOut                  // it sleeps although the lock is free
-		cases = append(cases, badCase{name: "Redis refuses a renewal", want: p.stale, keyMayStay: true, work: func(d day, ctx context.Context) error {
+		deadAndBrief.atLeast, deadAndBrief.atMost = dayTTL/2, longestOverrun
+		fullMemory.work, fullMemory.want = nil, want.timedOut // it sleeps although the lock is free
+		cases = append(cases, deathDuringAnAttempt(want), badCase{name: "Redis refuses a renewal", want: p.stale, keyMayStay: true, work: func(d day, ctx context.Context) error {
 			observer := d.observers[0]
 			require.NoError(d.t, observer.ACLSetUser(d.t.Context(), "default", "-@scripting").Err())
 			defer observer.ACLSetUser(d.t.Context(), "default", "+@scripting")
@@ -81,6 +81,22 @@ func failedWaits(p printed) []badCase {
 		}})
 	}
 	return append(cases, dead, deadAndBrief, fullMemory)
+}
+
+// longestOverrun limits a short wait of rueidislock on a dead server: two TTLs, and a margin for a slow machine.
+const longestOverrun = 2*dayTTL + 2*dayWait
+
+// deathDuringAnAttempt is rueidislock's longest overrun. After a failed attempt, it tries for up to one TTL to delete
+// its key. The broken connection also wakes the waiter, so half of the calls make a second attempt after their wait.
+func deathDuringAnAttempt(want failures) badCase {
+	return badCase{
+		name: "the servers die during an attempt", wait: dayWait / 2, atLeast: dayTTL / 2, atMost: longestOverrun,
+		before: day.silence, want: want.timedOut, after: day.restart,
+		meanwhile: func(d day) {
+			time.Sleep(dayWait / 4)
+			d.kill()
+		},
+	}
 }
 
 // shortOutages returns the bad-day cases that the retries of the libraries and their clients must hide.
