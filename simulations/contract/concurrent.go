@@ -44,7 +44,7 @@ func (rt *ruleTest) busy() {
 			const what = "a call during another call on the same *Lock"
 			rt.failsWith(rt.errs.Busy, promptly, async(second), what)
 		}
-		rt.sends(0, p.wire, sent, "calls during another call on the same *Lock")
+		rt.sendsNothing(p.wire, sent, "calls during another call on the same *Lock")
 		stop.Go()
 		rt.succeeds(promptly, first, "the first call")
 	}
@@ -58,10 +58,10 @@ func (rt *ruleTest) concurrentUse() {
 	useShared := func(int) error { return rt.enterAlone(shared, &inside, &entries) }
 	rt.mustLock(other, 5*time.Second)
 	rt.inParallel(30, useShared)
-	rt.check(entries.Load() == 0, "goroutines that acquired the lock of another process", i18n.Text("none"), i18n.Text("some"))
+	rt.check(entries.Load() == 0, i18n.Mark("goroutines that acquired the lock of another process"), i18n.Text("none"), i18n.Text("some"))
 	rt.mustUnlock(other, "after goroutines have shared another *Lock")
 	rt.inParallel(30, useShared)
-	rt.check(entries.Load() > 0, "goroutines that acquired the lock", i18n.Text("some"), i18n.Text("none"))
+	rt.check(entries.Load() > 0, i18n.Mark("goroutines that acquired the lock"), i18n.Text("some"), i18n.Text("none"))
 }
 
 // enterAlone tries to acquire the lock, and checks that no other goroutine is in the critical section.

@@ -142,7 +142,7 @@ func (r Rule) Check(t *testing.T, s locks.Subject, errs Errors, in Environment, 
 		}
 		r.run(rt)
 		if r.Kind == Convention {
-			rt.eventually(3*lease, func() bool { return len(rt.keys()) == 0 }, "keys in Redis at the end", i18n.Text("none"), i18n.Text("some"))
+			rt.eventually(3*lease, func() bool { return len(rt.keys()) == 0 }, i18n.Mark("keys in Redis at the end"), i18n.Text("none"), i18n.Text("some"))
 		}
 		applies = !rt.hasNoToken
 	})
@@ -216,7 +216,7 @@ func (rt *ruleTest) await(limit time.Duration, done <-chan error, what string) e
 	case err := <-done:
 		return err
 	case <-time.After(limit):
-		rt.fail(what, i18n.Sprintf("it to finish within %s", limit), i18n.Text("none"))
+		rt.fail(what, i18n.Sprintf("it to return within %s", limit), rt.transcript.stillWaiting())
 		return nil
 	}
 }
@@ -247,20 +247,7 @@ func (rt *ruleTest) inParallel(times int, do func(nth int) error) {
 	for _, done := range all {
 		failed = cmp.Or(failed, <-done)
 	}
-	rt.noError(failed, "nine goroutines that share a *Lock")
-}
-
-// requireEnded checks that a context has ended, with this cause.
-func (rt *ruleTest) requireEnded(ctx context.Context, wanted error, situation string) {
-	rt.check(ctx != nil, "Context "+situation, i18n.Text("a context"), "nil")
-	rt.check(ctx.Err() != nil, "Context "+situation, i18n.Text("it to be cancelled"), i18n.Text("a context that is still active"))
-	rt.isError(context.Cause(ctx), wanted, "cause of Context "+situation)
-}
-
-// awaitLoss waits until the context of a holder ends because the lock was lost.
-func (rt *ruleTest) awaitLoss(ctx context.Context, limit time.Duration, situation string) {
-	err := rt.await(limit, async(func() error { <-ctx.Done(); return context.Cause(ctx) }), "Context "+situation)
-	rt.isError(err, rt.errs.Lost, "cause of Context "+situation)
+	rt.noError(failed, i18n.Mark("nine goroutines that share a *Lock"))
 }
 
 // eventually checks the condition until it is true.

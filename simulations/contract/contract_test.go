@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"context"
 	"errors"
 	"os"
 	"os/exec"
@@ -13,6 +14,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/i18n"
 	setnx "redislocklab/stage1_setnx"
 	ownertoken "redislocklab/stage2_owner_token"
 	lua "redislocklab/stage3_lua"
@@ -72,21 +74,54 @@ func TestALockWithoutErrorValuesMayReturnAny(t *testing.T) {
 	require.False(t, matches(any, other))
 }
 
+// failureOf returns how a check fails.
+func failureOf(check func(*ruleTest)) (failure Failure) {
+	done := make(chan bool)
+	go func() { // FailNow ends the goroutine
+		defer close(done)
+		check(&ruleTest{transcript: &transcript{}, t: &testing.T{}, errs: Errors{NotHeld: errNotHeld}, report: func(f Failure) { failure = f }})
+	}()
+	<-done
+	return failure
+}
+
 func TestAFailureSaysWhatWasExpectedAndWhereTheRuleIs(t *testing.T) {
-	var failure Failure
-	test := func(check func(*ruleTest)) string {
-		done := make(chan bool)
-		go func() { // FailNow ends the goroutine
-			defer close(done)
-			check(&ruleTest{transcript: &transcript{}, t: &testing.T{}, errs: Errors{NotHeld: errNotHeld}, report: func(f Failure) { failure = f }})
-		}()
-		<-done
-		return failure.String()
+	for want, check := range map[string]func(*ruleTest){
+		"second Unlock: expected ErrNotHeld, got no error":    func(rt *ruleTest) { rt.isError(nil, errNotHeld, "second Unlock") },
+		`Unlock: expected no error, got the error "not held"`: func(rt *ruleTest) { rt.noError(errNotHeld, "Unlock") },
+		"second Lock: expected an error, got no error":        func(rt *ruleTest) { rt.isError(nil, rt.errs.Busy, "second Lock") },
+	} {
+		failure := failureOf(check)
+		require.Equal(t, want, failure.String())
+		require.Regexp(t, `^contract/contract_test\.go:\d+$`, failure.Source)
 	}
-	require.Equal(t, "second Unlock: expected ErrNotHeld, got no error", test(func(rt *ruleTest) { rt.isError(nil, errNotHeld, "second Unlock") }))
-	require.Regexp(t, `^contract/contract_test\.go:\d+$`, failure.Source)
-	require.Equal(t, `Unlock: expected no error, got the error "not held"`, test(func(rt *ruleTest) { rt.noError(errNotHeld, "Unlock") }))
-	require.Equal(t, "second Lock: expected an error, got no error", test(func(rt *ruleTest) { rt.isError(nil, rt.errs.Busy, "second Lock") }))
+}
+
+func TestAFailureNamesItsSubjectInBothLanguages(t *testing.T) {
+	defer i18n.Use(i18n.Language())
+	active := t.Context()
+	cancelled, cancel := context.WithCancel(active)
+	cancel()
+	for _, c := range []struct {
+		english, chinese string
+		check            func(*ruleTest)
+	}{
+		{"cancelled within 0s, got a context that is still active", "Context 在 0s 内被取消", func(rt *ruleTest) { rt.awaitLoss(active, 0, "") }},
+		{"it to be cancelled", "期望：Context 已被取消", func(rt *ruleTest) { rt.requireEnded(active, nil, "") }},
+		{"ErrNotHeld as its cause", "Context 的取消原因", func(rt *ruleTest) { rt.requireEnded(cancelled, errNotHeld, "") }},
+		{"still active", "期望：Context 未被取消", func(rt *ruleTest) { rt.staysAlive(cancelled, "") }},
+		{"commands sent by", "命令数", func(rt *ruleTest) { rt.sendsNothing(new(Wire), -1, "") }},
+		{"commands of a waiter", "命令数；期望：最多 12", func(rt *ruleTest) { rt.isQuiet(13) }},
+		{"B is still waiting in Lock", "B 仍在 Lock 里等待", func(rt *ruleTest) {
+			rt.transcript.recordCall("B", "Lock")
+			rt.succeeds(0, nil, "Lock")
+		}},
+	} {
+		for language, want := range map[string]string{"en": c.english, "zh": c.chinese} {
+			i18n.Use(language)
+			require.Contains(t, failureOf(c.check).String(), want)
+		}
+	}
 }
 
 var errNotHeld = errors.New("not held")

@@ -82,7 +82,7 @@ func (rt *ruleTest) lockInterrupted() {
 
 func (rt *ruleTest) lockUsesItsTTL() {
 	for _, ttl := range []time.Duration{3 * lease, time.Minute} {
-		rt.afterEachWayToLock(rt.ctx, ttl, func() { rt.hasTTL(ttl, "TTL of the key after Lock") })
+		rt.afterEachWayToLock(rt.ctx, ttl, func() { rt.hasTTL(ttl, i18n.Mark("TTL of the key after Lock")) })
 	}
 }
 
@@ -91,7 +91,7 @@ func (rt *ruleTest) lockLeavesNothing() {
 	rt.afterEachWayToLock(context.WithoutCancel(rt.ctx), longLease, func() {
 		time.Sleep(time.Second) // a subscription may be closed in the background
 		channels := rt.observer.PubSubChannels(rt.ctx, "*").Val()
-		rt.check(len(channels) == 0, "subscriptions after Lock", i18n.Text("none"), strings.ReplaceAll(strings.Join(channels, ", "), rt.name, shownName))
+		rt.check(len(channels) == 0, i18n.Mark("subscriptions after Lock"), i18n.Text("none"), strings.ReplaceAll(strings.Join(channels, ", "), rt.name, shownName))
 	})
 }
 

@@ -61,7 +61,7 @@ func (rt *ruleTest) rejectsBadInput(method string, call func(locks.Locker, conte
 	expired, cancel := context.WithTimeout(rt.ctx, -time.Second)
 	defer cancel()
 	rt.isError(call(l, expired, lease), context.DeadlineExceeded, method+" after the deadline of its context")
-	rt.sends(0, wire, 0, method+" with invalid arguments")
+	rt.sendsNothing(wire, 0, method+" with invalid arguments")
 	rt.mustLock(l, lease) // the *Lock still works
 	rt.mustUnlock(l)
 }

@@ -28,7 +28,7 @@ func (rt *ruleTest) renewsOnlyItsKey() {
 		rt.noError(rt.observer.Set(rt.ctx, rt.key(), "another", 2*lease).Err(), "SET")
 		resume()
 		time.Sleep(untilRenewal)
-		rt.otherLeaseIsIntact("after a renewal by the former holder")
+		rt.otherLeaseIsIntact()
 		_ = p.Unlock(rt.ctx) // other rules check its result
 	}
 }

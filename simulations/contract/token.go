@@ -39,7 +39,7 @@ func (rt *ruleTest) wholeToken() {
 	other := value[:len(value)-1] + last
 	rt.noError(rt.observer.Set(rt.ctx, rt.key(), other, lease).Err(), "SET")
 	err := p.Unlock(rt.ctx)
-	rt.equal(other, rt.observer.Get(rt.ctx, rt.key()).Val(), "value of the key after Unlock with a token that differs in one letter")
+	rt.equal(other, rt.observer.Get(rt.ctx, rt.key()).Val(), i18n.Mark("value of the key after Unlock with a token that differs in one letter"))
 	rt.isError(err, rt.errs.NotHeld, "Unlock with a token that differs in one letter")
 	rt.noError(rt.observer.Del(rt.ctx, rt.key()).Err(), "DEL")
 }
@@ -54,10 +54,10 @@ func (rt *ruleTest) newToken() {
 		rt.hasNoToken = first == second && rt.nextToken(rt.process()) == second
 	}
 	if !rt.hasNoToken {
-		rt.check(first != second, "tokens of two acquisitions", i18n.Text("two different tokens"), i18n.Text("the same one twice"))
-		rt.check(len(second) >= token.MinLength, "length of the token", i18n.Text("enough characters to be unique"), second)
+		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), i18n.Text("two different tokens"), i18n.Text("the same one twice"))
+		rt.check(len(second) >= token.MinLength, i18n.Mark("length of the token"), i18n.Text("enough characters to be unique"), second)
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
-		rt.check(other != first, "first tokens of two processes", i18n.Text("two different tokens"), i18n.Text("the same one twice"))
+		rt.check(other != first, i18n.Mark("first tokens of two processes"), i18n.Text("two different tokens"), i18n.Text("the same one twice"))
 	}
 }
 
@@ -106,6 +106,6 @@ func (rt *ruleTest) unlockEnded() {
 	err := p.Unlock(ended)
 	rt.isError(err, context.Canceled, what)
 	rt.check(strings.Contains(err.Error(), "before anything was sent"), what, i18n.Text("an error saying that nothing was sent"), describe(err))
-	rt.sends(0, p.wire, sent, what)
+	rt.sendsNothing(p.wire, sent, what)
 	rt.mustUnlock(p, "after one with a context that had ended")
 }

@@ -100,6 +100,17 @@ func (t *transcript) withCalls() string {
 	return t.join(t.earlier, running)
 }
 
+// stillWaiting returns Failure.Got for a call that has not returned. It names every call that is running.
+func (t *transcript) stillWaiting() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	var calls []string
+	for _, c := range t.running {
+		calls = append(calls, i18n.Sprintf("%s is still waiting in %s", c.process, c.method))
+	}
+	return i18n.Sprintf("no result: %s", strings.Join(calls, i18n.TextIn("clauses", ", ")))
+}
+
 // join returns the latest lines between others. It replaces the name of the lock and the tokens, which are long and say
 // nothing. The new name must not look like a placeholder, or a wrong key would look right.
 func (t *transcript) join(before, after []line) string {
@@ -207,6 +218,9 @@ func printable(text string) string {
 
 // describeReply calls Val, which every type of command has with a result of its own type.
 func describeReply(cmd redis.Cmder, err error) string {
+	if ttl, ok := cmd.(*redis.DurationCmd); ok && err == nil && ttl.Val() < 0 {
+		return fmt.Sprint(ttl.Val().Nanoseconds()) // go-redis returns Redis's -1 and -2 as nanoseconds
+	}
 	switch value := reflect.ValueOf(cmd).MethodByName("Val"); {
 	case errors.Is(err, redis.Nil):
 		return "nil"

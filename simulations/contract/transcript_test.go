@@ -55,3 +55,15 @@ func TestTranscriptFindsCommonMistakes(t *testing.T) {
 		})
 	}
 }
+
+func TestTranscriptShowsTheSpecialRepliesOfTTL(t *testing.T) {
+	locks.WithRedis(func(connect func() redis.UniversalClient) {
+		ctx, client := t.Context(), connect()
+		client.Set(ctx, "for ever", 1, 0)
+		for key, want := range map[string]string{"missing": "-2", "for ever": "-1"} {
+			require.Equal(t, want, describeReply(client.PTTL(ctx, key), nil))
+			require.Equal(t, want, describeReply(client.TTL(ctx, key), nil))
+		}
+	})
+	require.Equal(t, "1.5s", describeReply(redis.NewDurationResult(1500*time.Millisecond, nil), nil))
+}

@@ -45,7 +45,7 @@ var crashes = map[cause.Cause]func(e exit, noun string) string{
 		return i18n.Sprintf("The %s uses more and more memory at %s.", noun, e.at)
 	},
 	cause.Stuck: func(e exit, noun string) string {
-		return i18n.Sprintf("The %s does not return from %s. Is there an infinite loop, or one that never sleeps?", noun, e.at)
+		return i18n.Sprintf("The %s does not return from %s. Is there an infinite loop, or one that never sleeps? Or is it waiting for a goroutine that nothing has stopped?", noun, e.at)
 	},
 }
 
