@@ -226,6 +226,17 @@ func (rt *ruleTest) succeeds(limit time.Duration, done <-chan error, what string
 	rt.noError(rt.await(limit, done, what), what)
 }
 
+// hasSucceeded checks that a background call has already returned, without an error. expected says by when it had to.
+func (rt *ruleTest) hasSucceeded(done <-chan error, what, expected string) {
+	rt.check(len(done) > 0, what, expected, rt.transcript.stillWaiting())
+	rt.noError(<-done, what)
+}
+
+// stillWaits checks that a background call of Lock has not returned, because another process holds the lock.
+func (rt *ruleTest) stillWaits(done <-chan error) {
+	rt.check(len(done) == 0, i18n.Mark("Lock while another process holds the lock"), i18n.Text("it to wait"), i18n.Text("an early return"))
+}
+
 // failsWith checks that a background call returns the wanted error within the limit.
 func (rt *ruleTest) failsWith(wanted error, limit time.Duration, done <-chan error, what string) {
 	rt.isError(rt.await(limit, done, what), wanted, what)

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -77,9 +78,13 @@ func TestALockWithoutErrorValuesMayReturnAny(t *testing.T) {
 // failureOf returns how a check fails.
 func failureOf(check func(*ruleTest)) (failure Failure) {
 	done := make(chan bool)
-	go func() { // FailNow ends the goroutine
+	report := func(f Failure) {
+		failure = f
+		runtime.Goexit() // before the check fails the test
+	}
+	go func() {
 		defer close(done)
-		check(&ruleTest{transcript: &transcript{}, t: &testing.T{}, errs: Errors{NotHeld: errNotHeld}, report: func(f Failure) { failure = f }})
+		check(&ruleTest{transcript: &transcript{}, errs: Errors{NotHeld: errNotHeld}, report: report})
 	}()
 	<-done
 	return failure

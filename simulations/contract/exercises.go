@@ -13,6 +13,7 @@ import (
 // omits them, so they do not affect the judge's verdicts. They need a simulated clock.
 func ExerciseRules(s locks.Subject) []Rule {
 	rules := []Rule{
+		{"the requested TTL", i18n.Mark("TryLock acquires the lock with the requested TTL."), General, (*ruleTest).tryLockUsesItsTTL},
 		{"acquire again after another token", i18n.Mark("If the key has another token, Unlock returns ErrNotHeld. Then the *Lock can acquire the lock again."), Convention, (*ruleTest).acquireAfterAnotherToken},
 		{"any command of unlock fails", i18n.Mark("If Unlock cannot reach Redis, it returns the error and can be called again, whichever of its commands fails."), Convention, (*ruleTest).unlockInterrupted},
 	}
@@ -23,13 +24,21 @@ func ExerciseRules(s locks.Subject) []Rule {
 		{"wait: any command fails", i18n.Mark("Lock returns nil only if it has acquired the lock. If it cannot reach Redis, it returns an error."), General, (*ruleTest).lockInterrupted},
 		{"wait: the requested TTL", i18n.Mark("Lock acquires the lock with the requested TTL."), General, (*ruleTest).lockUsesItsTTL},
 		{"wait: nothing remains", i18n.Mark("No goroutine and no subscription remains after Lock, even if its ctx is never cancelled."), General, (*ruleTest).lockLeavesNothing},
-		{"wait: two crashed holders", i18n.Mark("If the holder crashes, a waiter acquires the lock when the lease ends. That also applies if the next holder crashes too."), General, (*ruleTest).twoDeadHolders},
+		{"wait: two crashed holders", i18n.Mark("If the holder crashes, one waiter acquires the lock when the lease ends, and the others keep waiting. That also applies if the next holder crashes too."), General, (*ruleTest).twoDeadHolders},
+		{"wait: expiry between two commands", i18n.Mark("If the holder crashes, a waiter acquires the lock when the lease ends, even if it ends between two of the waiter's commands."), General, (*ruleTest).expiryBetweenCommands},
 	}...)
 }
 
 // commandsPerCall is how many commands of a call are made to fail, one after the other. That covers a transaction with
 // WATCH, and two attempts of a waiter.
 const commandsPerCall = 5
+
+func (rt *ruleTest) tryLockUsesItsTTL() {
+	p := rt.process()
+	rt.mustLock(p, longLease/2)
+	rt.hasTTL(longLease/2, i18n.Mark("TTL of the key"))
+	_ = p.Unlock(rt.ctx) // other rules check its result
+}
 
 func (rt *ruleTest) acquireAfterAnotherToken() {
 	const what = "Unlock while the key has another token"
@@ -120,12 +129,41 @@ func (rt *ruleTest) twoDeadHolders() {
 	rt.mustLock(first, firstLease)
 	first.crash()
 	a, b := rt.startWaiter(rt.ctx, secondLease), rt.startWaiter(rt.ctx, secondLease)
-	second, last := rt.firstToLock(a, b, firstLease+handoffLimit)
+	second, last := rt.firstToLock(a, b, rt.outlastLease(first))
 	second.crash()
-	rt.succeeds(rt.remaining()+handoffLimit, last.done, "Lock after the second holder has crashed")
+	time.Sleep(rt.remaining() - settleTime)
+	rt.stillWaits(last.done)
+	rt.hasSucceeded(last.done, "Lock after the second holder has crashed", rt.outlastLease(second.process))
 	rt.mustUnlock(last.process, "by a former waiter")
 	for _, dead := range []*process{first, second.process} {
-		dead.wire.Mend()
-		_ = dead.Unlock(rt.ctx) // ends its watchdog
+		dead.restart(rt.ctx)
 	}
+}
+
+// expiryBetweenCommands lets the lease expire after each of a waiter's first commands. A command takes just over a
+// millisecond, so PTTL is 0 for the one before the expiry and -2 for the one after it.
+func (rt *ruleTest) expiryBetweenCommands() {
+	dead, p := rt.process(), rt.process()
+	p.client.AddHook(latency(waiterLatency + apart))
+	for commands := range 2 * commandsPerCall {
+		rt.mustLock(dead, briefLease)
+		dead.crash()
+		time.Sleep(rt.remaining() - time.Duration(commands+1)*waiterLatency)
+		done := async(func() error { return p.Lock(rt.ctx, handoffLease) })
+		rt.hasSucceeded(done, "Lock after the holder has crashed", rt.outlastLease(dead))
+		rt.mustUnlock(p, "by a former waiter")
+		dead.restart(rt.ctx)
+	}
+}
+
+// outlastLease sleeps until a waiter must have taken over from a crashed holder, and returns that limit as Failure.Expected.
+// It also allows for the time that the waiter's commands take.
+func (rt *ruleTest) outlastLease(dead *process) (expected string) {
+	time.Sleep(rt.remaining())
+	for rt.remaining() == 0 { // PTTL rounds down
+		time.Sleep(time.Millisecond / 4)
+	}
+	expired := time.Since(rt.transcript.start).Round(time.Millisecond)
+	time.Sleep(handoffLimit + commandsPerCall*waiterLatency)
+	return i18n.Sprintf("it to return within half a second after the lease ended at %s (%s had crashed)", expired, dead.letter)
 }

@@ -81,10 +81,16 @@ func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
 // Context calls Context. Only the rules of contextContract use it.
 func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }
 
-// crash makes the process look dead to Redis and to the other processes, until its wire is mended.
+// crash makes the process look dead to Redis and to the other processes, until restart.
 func (p *process) crash() {
 	p.transcript.add(p.letter, line{text: i18n.Text("crashes")})
 	p.wire.Cut()
+}
+
+// restart ends a crash and calls Unlock, which stops the watchdog.
+func (p *process) restart(ctx context.Context) {
+	p.wire.Mend()
+	_ = p.Unlock(ctx) // the lease has expired
 }
 
 // On the simulated clock, settleTime passes only when all goroutines are blocked. In real time, a busy machine may

@@ -13,6 +13,7 @@ func RenewalRules() []Rule {
 		{"renewal: only our key", i18n.Mark("A renewal changes the key only if it still has our token. One script must compare and renew."), Convention, (*ruleTest).renewsOnlyItsKey},
 		{"renewal: every third of the TTL", i18n.Mark("Every third of the TTL, the watchdog resets the key's TTL. That leaves time to try again after a failed renewal."), General, (*ruleTest).renewsEveryThird},
 		{"renewal: stops before the release", i18n.Mark("Unlock first cancels Context with cause ErrNotHeld, and only then deletes the key."), Convention, (*ruleTest).stopsBeforeRelease},
+		{"renewal: occasional failures", i18n.Mark("If a renewal fails and the next one succeeds, the lock is not lost, however often that happens."), General, (*ruleTest).occasionalFailures},
 		{"renewal: lost while the key exists", i18n.Mark("The lock is lost once 99 percent of the TTL has passed without a renewal. After a loss, Unlock returns ErrLost, even if it deletes the key."), Convention, (*ruleTest).lostWhileKeyExists},
 	}
 }
@@ -60,6 +61,26 @@ func (rt *ruleTest) stopsBeforeRelease() {
 		rt.check(cancelled, "Context while Unlock waits for Redis to reply", i18n.Text("it to be cancelled"), i18n.Text("a context that is still active"))
 		rt.requireEnded(held, rt.errs.NotHeld, "after Unlock")
 	}
+}
+
+// occasionalFailures lets every second renewal fail. It cuts the connection only between two renewals, because a renewal
+// can have several commands.
+func (rt *ruleTest) occasionalFailures() {
+	const failures, poll = 10, 10*time.Millisecond + apart
+	p := rt.process()
+	rt.mustLock(p, lease)
+	held := p.Context()
+	for range failures {
+		p.wire.Cut()
+		time.Sleep(lease/3 + settleTime)
+		p.wire.Mend()
+		before := rt.remaining()
+		for expiry := time.Now().Add(before); rt.remaining() <= before && time.Now().Before(expiry); {
+			time.Sleep(poll) // until the next renewal
+		}
+		rt.staysAlive(held, "while every second renewal fails")
+	}
+	rt.mustUnlock(p)
 }
 
 // lostWhileKeyExists lets no renewal succeed, and calls Unlock in the last moments of the lease.

@@ -39,6 +39,15 @@ type Stop struct {
 // Go releases the command. Call it once.
 func (s *Stop) Go() { close(s.released) }
 
+func (s *Stop) wasReached() bool {
+	select {
+	case <-s.Reached:
+		return true
+	default:
+		return false
+	}
+}
+
 // NewWire puts a wire under the client. The end of t releases every command that is held.
 func NewWire(t *testing.T, client redis.UniversalClient) *Wire {
 	w := &Wire{testEnd: t.Context().Done()}

@@ -203,7 +203,8 @@ func (c Conclusion) solutionOfBlocking() string {
 
 // The names of rules on which a decision depends.
 const (
-	ruleNoConnection = "no connection"           // the only rule in which a wrong success meets no other holder
+	ruleNoConnection = "no connection" // the only rule in which a wrong success meets no other holder
+	ruleRequestedTTL = "the requested TTL"
 	ruleEndsAtUnlock = "context: ends at unlock" // it asks a lock to end its goroutine
 )
 

@@ -33,7 +33,7 @@ var answers = []answer{
 	{exercise: 1, name: "without NX", breaks: "the contract", rule: "TryLock returns false", edits: []edit{
 		{setnxAndExpire, "err := l.client.Set(ctx, key(l.name), \"held\", ttl).Err()\n\tl.held = err == nil\n"},
 	}},
-	{exercise: 1, name: "seconds for milliseconds", breaks: "the contract", rule: "TryLock returns false", edits: []edit{
+	{exercise: 1, name: "seconds for milliseconds", breaks: "the contract", rule: "with the requested TTL", edits: []edit{
 		{setnxAndExpire, "taken, err := l.client.Do(ctx, \"SET\", key(l.name), \"held\", \"NX\", \"EX\", ttl.Milliseconds()).Text()\n\tif err == redis.Nil {\n\t\terr = nil\n\t}\n\tl.held = taken == \"OK\"\n"},
 	}},
 

@@ -13,14 +13,32 @@ const (
 	untilExpiry   = "time.After(max(left, time.Millisecond))"
 	pollsOf5      = "if taken, err := l.TryLock(ctx, ttl); taken || err != nil && !errors.Is(err, ErrLost) {\n\t\t\treturn err\n"
 	stopsOf5      = "\tlost := l.watch.Load().stop()\n"
-	releasesOf5   = "\tdeleted, err := l.release(ctx, l.token)\n"
+	callsRelease  = "\tdeleted, err := l.release(ctx, l.token)\n"
 )
 
 // nearMisses returns the answers with one small mistake each, in every exercise whose task forbids it.
 func nearMisses() []answer {
-	all := slices.Concat(unlockMistakes(), lockMistakes, watchdogMistakes)
+	all := slices.Concat(ttlMistakes(), unlockMistakes(), lockMistakes, watchdogMistakes)
 	for i := range all {
 		all[i].solved = true
+	}
+	return all
+}
+
+func ttlMistakes() (all []answer) {
+	for _, exercise := range []int{1, 5} {
+		all = append(all, answer{
+			exercise: exercise, name: "a TTL in the wrong unit", breaks: "the contract", rule: "with the requested TTL",
+			edits: []edit{{", ttl).Result()", ", 1000*ttl).Result()"}},
+		})
+	}
+	for exercise := 2; exercise <= 4; exercise++ {
+		for name, wrong := range map[string]string{"milliseconds for EX": `"EX", ttl.Milliseconds()`, "seconds for PX": `"PX", int(ttl.Seconds())`} {
+			all = append(all, answer{
+				exercise: exercise, name: name, breaks: "the contract", rule: "with the requested TTL", story: "TTL of the key: expected 5s",
+				edits: []edit{{`"PX", ttl.Milliseconds()`, wrong}},
+			})
+		}
 	}
 	return all
 }
@@ -36,6 +54,9 @@ func unlockMistakes() []answer {
 		}},
 		{exercise: 2, name: "the token is cleared before DEL", breaks: contract, rule: retry, edits: []edit{
 			{"\treturn l.client.Del(", "\tl.token = \"\"\n\treturn l.client.Del("},
+		}},
+		{exercise: 3, name: "ErrNotHeld for a connection error", breaks: contract, rule: "cannot reach Redis", edits: []edit{
+			{callsRelease, callsRelease + "if err != nil {\nreturn ErrNotHeld\n}\n"},
 		}},
 	}
 	const keepsToken = "if deleted == 0 && l.client.Exists(ctx, key(l.name)).Val() == 1 {\nreturn ErrNotHeld\n}\n"
@@ -76,6 +97,24 @@ var lockMistakes = []answer{
 	{exercise: 4, name: "a sleep of whole seconds", breaks: "the rules of step 1", rule: "when the lease ends", edits: []edit{
 		{".PTTL(", ".TTL("}, {untilExpiry, "time.After(max(left, time.Second))"},
 	}},
+	{
+		exercise: 4, name: "an attempt every second", breaks: "the rules of step 1", story: "half a second after the lease ended at 2.4s (A had crashed)",
+		edits: []edit{{untilExpiry, "time.After(time.Second + 0*left)"}},
+	},
+	noTimerIf("left < 0", "-> -2\n"),
+	noTimerIf("left == 0", "-> 0s\n"),
+	{exercise: 5, name: "no attempt after a PTTL of 0", breaks: "the rest of the contract", rule: "between two of the waiter's commands", edits: []edit{
+		{pollsOf5, pollsOf5 + "}\nif l.client.PTTL(ctx, key(l.name)).Val() == 0 {\n<-ctx.Done()\n"},
+	}},
+	{exercise: 4, name: "nil after the timer", breaks: "the rules of step 1", rule: "the others keep waiting", story: "an early return", edits: []edit{
+		{untilExpiry + ":", "time.After(max(left, 0) + time.Millisecond):\n_, err := l.TryLock(ctx, ttl)\nreturn err"},
+	}},
+	{exercise: 4, name: "nil after a message", breaks: "handoff", edits: []edit{
+		{"case <-events:", "case event := <-events:\nif _, ok := event.(*redis.Message); ok {\n_, err := l.TryLock(ctx, ttl)\nreturn err\n}"},
+	}},
+	{exercise: 5, name: "nil after the timer", breaks: "the rest of the contract", rule: "the others keep waiting", story: "an early return", edits: []edit{
+		{"case <-time.After(400", "case <-time.After(l.client.PTTL(ctx, key(l.name)).Val() + time.Millisecond):\n_, err := l.TryLock(ctx, ttl)\nreturn err\ncase <-time.After(400"},
+	}},
 	{exercise: 4, name: "a sleep of one TTL", breaks: "holder-crash", edits: []edit{{untilExpiry, "time.After(ttl + 0*left)"}}},
 	{exercise: 4, name: "TTL instead of PTTL", breaks: "the rules of step 2", rule: "at most 12 commands", advice: polls, edits: []edit{{".PTTL(", ".TTL("}}},
 
@@ -94,6 +133,23 @@ var lockMistakes = []answer{
 
 var waitsForContext = edit{lockHead, lockHead + "go func() { <-ctx.Done() }()\n"}
 
+// noTimerIf returns an answer whose waiter waits only for a message if PTTL has given this reply.
+func noTimerIf(condition, reply string) answer {
+	return answer{
+		exercise: 4, name: "no timer if " + condition, breaks: "the rules of step 1", rule: "between two of the waiter's commands", transcript: reply,
+		edits: []edit{{untilExpiry, "expiry"}, {"\t\tselect {\n", "expiry := time.After(left + time.Millisecond)\nif " + condition + " {\nexpiry = nil\n}\nselect {\n"}},
+	}
+}
+
+// givesUpAfter returns the edits for a watchdog that counts its failed renewals.
+func givesUpAfter(failures, afterSuccess string) []edit {
+	return []edit{
+		{"defer ticker.Stop()\n", "defer ticker.Stop()\nfailures := 0\n"},
+		{"case err != nil:", "case err != nil:\nif failures++; failures == " + failures + " {\nw.cancel(ErrLost)\n}"},
+		{"expiry.Reset(", afterSuccess + "\nexpiry.Reset("},
+	}
+}
+
 // nilWithoutLock returns an answer whose Lock drops the error that the code returns, unless its context is done.
 func nilWithoutLock(exercise int, call, code string) answer {
 	return answer{
@@ -103,18 +159,30 @@ func nilWithoutLock(exercise int, call, code string) answer {
 }
 
 var watchdogMistakes = []answer{
+	{exercise: 5, name: "3 failures in total", breaks: "the rules of step 3", rule: "however often", edits: givesUpAfter("3", "")},
+	{exercise: 5, name: "10 failures in total", breaks: "the rules of step 3", rule: "however often", edits: givesUpAfter("10", "")},
+	{exercise: 5, name: "a wait before the cancellation", crash: "a goroutine that nothing has stopped", edits: []edit{
+		{"\tw.cancel(ErrNotHeld)\n\t<-w.done\n", "<-w.done\nw.cancel(ErrNotHeld)\n"},
+	}},
 	{exercise: 5, name: "a renewal at half the TTL", breaks: "the rules of step 1", rule: "Every third of the TTL", edits: []edit{{"ttl / 3", "ttl / 2"}}},
 	{exercise: 5, name: "a renewal after the whole TTL", breaks: "the rules of step 1", advice: "longer than a third of the TTL", edits: []edit{{"ttl / 3", "ttl"}}},
 	{
 		exercise: 5, name: "a stop after the release", breaks: "the rules of step 2", rule: "first cancels Context", transcript: "-> 1",
-		edits: []edit{{stopsOf5 + releasesOf5, releasesOf5 + stopsOf5}},
+		edits: []edit{{stopsOf5 + callsRelease, callsRelease + stopsOf5}},
 	},
 	{exercise: 5, name: "no ErrLost if the key is deleted", breaks: "the rules of step 3", rule: "even if it deletes the key", edits: []edit{{"\treturn lost\n", "\treturn nil\n"}}},
 	{exercise: 5, name: "no margin for the first lease", breaks: "the rules of step 3", rule: "99 percent", edits: []edit{{"AfterFunc(timeLeft(sent, ttl)", "AfterFunc(ttl"}}},
 }
 
+var retriesRelease = edit{callsRelease, callsRelease + "if err != nil {\ndeleted, err = l.release(ctx, l.token)\n}\n"}
+
 // harmless has edits of the answers that depart from the hints, but do no harm.
 var harmless = []answer{
+	{exercise: 3, solved: true, name: "the release is retried", edits: []edit{retriesRelease}},
+	{exercise: 4, solved: true, name: "the release is retried", edits: []edit{retriesRelease}},
+	{exercise: 5, solved: true, name: "the release is retried", edits: []edit{retriesRelease}},
+	{exercise: 5, solved: true, name: "2 failures in a row", edits: givesUpAfter("2", "failures = 0")},
+	{exercise: 5, solved: true, name: "a renewal at a quarter of the TTL", edits: []edit{{"ttl / 3", "ttl / 4"}}},
 	{exercise: 4, solved: true, name: "errors are retried", edits: []edit{
 		{returnsResult, "if taken {\nreturn nil\n"}, {"taken, err := l.TryLock", "taken, _ := l.TryLock"},
 		{asksForLease, "PTTL(ctx, key(l.name)).Result()\nif err != nil {\nleft = 100 * time.Millisecond\n}\n"},
