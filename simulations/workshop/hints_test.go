@@ -109,8 +109,23 @@ func followHints(t *testing.T, first, last int) (all []answer) {
 func TestThirdHintsWorkAsPrinted(t *testing.T) {
 	testlevel.Long(t)
 	checkAnswers(t, slices.Concat(
-		followHints(t, 1, 5), followHints(t, 2, 2), followHints(t, 3, 5), followHints(t, 4, 5), followHints(t, 5, 5), paymentHints(),
+		followHints(t, 1, 5), followHints(t, 2, 2), followHints(t, 3, 5), followHints(t, 4, 5), followHints(t, 5, 5),
+		[]answer{selfCompareHint(t)}, paymentHints(),
 	))
+}
+
+// selfCompareHint returns exercise 6's lock after the third hint, whose inline code consists of pairs of old and new text.
+func selfCompareHint(t *testing.T) answer {
+	hints, err := All()[5].Hints(root)
+	require.NoError(t, err)
+	find := func(pattern string) string { return string(regexp.MustCompile(pattern).Find(starter(t, 6))) }
+	edits := []edit{{find(`(?s)err := l.client.Do.*?\n}`), "hint 0}"}, {find(`(?s)// TODO.*?\n}`), "hint 1}"}}
+	inline := regexp.MustCompile("`(.+?)`").FindAllStringSubmatch(codeBlock.ReplaceAllString(hints[2], ""), -1)
+	for pair := range slices.Chunk(inline, 2) {
+		old := find(strings.ReplaceAll(regexp.QuoteMeta(pair[0][1]), " ", " +")) // gofmt aligns the fields
+		edits = append(edits, edit{old, pair[1][1]})
+	}
+	return answer{exercise: 6, name: "the third hint", edits: edits}
 }
 
 // paymentHints returns exercise 15's handler before and after the reader has removed the lock.
