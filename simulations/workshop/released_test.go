@@ -193,7 +193,7 @@ func TestUpdateKeepsSolutions(t *testing.T) {
 	for _, page := range []string{"commands.md", "commands.zh-CN.md"} {
 		text, err := readText(filepath.Join(root, "simulations", "docs", page))
 		require.NoError(t, err)
-		update := regexp.MustCompile("(?s)```sh\n(git stash.*?)```").FindSubmatch(text)
+		update := regexp.MustCompile("(?s)`(git pull)`[^#]*```sh\n(git stash.*?)```").FindSubmatch(text)
 		require.NotNil(t, update, page)
 
 		temp := t.TempDir()
@@ -212,12 +212,22 @@ func TestUpdateKeepsSolutions(t *testing.T) {
 		const commit = "git add . && git -c user.name=lab -c user.email=lab@example.com commit -qm starters"
 		must("", "git init -q lab && cd lab && mkdir solved open && echo old | tee solved/lock.go open/lock.go && "+commit)
 		must("", "git clone -q lab clone")
+		pull, ifRefused := string(update[1]), string(update[2])
+
+		// Without edits, the first command is enough, and an older stash stays where it is.
+		for _, before := range []string{"true", "echo stale | tee solved/lock.go open/lock.go && git stash"} {
+			must("clone", before)
+			must("lab", "echo more >> open/lock.go && "+commit)
+			must("clone", pull)
+			require.Equal(t, must("lab", "cat */lock.go"), must("clone", "cat */lock.go"))
+		}
+
 		must("clone", "echo mine > solved/lock.go && echo script > solved/unlock.lua")
 		must("lab", "echo new | tee solved/lock.go open/lock.go && "+commit)
 
-		output, err := run("clone", "git pull")
+		output, err := run("clone", pull)
 		require.Error(t, err, output)
-		must("clone", string(update[1]))
+		must("clone", ifRefused)
 		require.Equal(t, "mine\nscript\nnew\n", must("clone", "cat solved/lock.go solved/unlock.lua open/lock.go"))
 		require.Equal(t, " M solved/lock.go\n?? solved/unlock.lua\n", must("clone", "git status --porcelain"))
 	}
