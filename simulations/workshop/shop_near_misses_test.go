@@ -9,7 +9,6 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/shopcheck"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/shop"
@@ -113,9 +112,6 @@ func TestNearMisses(t *testing.T) {
 		require.NotEmpty(t, result.Failure, "exercise %d, %s", c.exercise, c.situation)
 		again, err := e.Check(t, handler, s, result.Schedule)
 		require.NoError(t, err)
-		if s.Rule != "" {
-			result.Failure += i18n.Sprintf("The rule: %s", s.Rule) + "\n"
-		}
 		require.Equal(t, result.Failure, again.Failure)
 	}
 }

@@ -12,7 +12,6 @@ func handlersThatBreakOneRule() (all []handlerAnswer) {
 		orError    = "err != nil { return err }"
 		guarded    = "return shop.SellWithConditionalUpdate(ctx, db, order)\n"
 		comesAlone = "Serve a buyer who comes alone"
-		releases   = "Release your own locks"
 		oneEach    = "Sell at most one ticket to each buyer"
 	)
 	ignoresError := swap(stage5Lock, orError, "err != nil {}")
@@ -48,9 +47,9 @@ func handlersThatBreakOneRule() (all []handlerAnswer) {
 	const lockedSale = checkBuyer + "return shop.SellWithLock(ctx, client, db, order)\n"
 	longLease := swap(buyerLock, "ttl", "10*time.Minute")
 	return slices.Concat(all, []handlerAnswer{
-		{11, "keeps the buyer's lock after an error", keptAfterError("order.Buyer", lockedSale), "error-retry", releases},
-		{13, "keeps the buyer's lock after an error", keptAfterError("order.Buyer", lockedSale), "error-retry", releases},
-		{14, "keeps the lock after a failed commit", keptAfterError(`"stock"`, guarded), "commit-retry", releases},
+		{11, "keeps the buyer's lock after an error", keptAfterError("order.Buyer", lockedSale), "error-retry", comesAlone},
+		{13, "keeps the buyer's lock after an error", keptAfterError("order.Buyer", lockedSale), "error-retry", comesAlone},
+		{14, "keeps the lock after a failed commit", keptAfterError(`"stock"`, guarded), "commit-retry", comesAlone},
 		{13, "locks the buyer for ten minutes", longLease + lockedSale, "retry", "sell again within a minute"},
 		{14, "locks the buyer for ten minutes", longLease + guarded, "retry", "sell again within a minute"},
 		{14, "has a timeout of one lease", timeout("ttl") + guarded, "long-sale", comesAlone},

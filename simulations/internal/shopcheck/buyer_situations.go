@@ -13,9 +13,10 @@ import (
 
 // retryAfterCrash breaks a handler that remembers its buyers outside of the transaction, or locks them for too long.
 func retryAfterCrash() Situation {
+	sellAgain := i18n.Mark("After a crash, sell again within a minute.")
 	return Situation{
 		Name: "retry", Title: i18n.Mark("a crash, and the buyer tries again"),
-		Rule:  i18n.Mark("After a crash, sell again within a minute. Sell at most one ticket to each buyer."),
+		rules: rules{unserved: sellAgain, overdue: sellAgain},
 		Stock: 2, Requests: spaced(afterRecovery, "Ann", "Ann"), MinTickets: 1, Bounds: crash().Bounds,
 	}
 }
@@ -24,7 +25,8 @@ func retryAfterCrash() Situation {
 func retryAfterError() Situation {
 	s := retryAfterCrash()
 	s.Name, s.Title, s.Bounds = "error-retry", i18n.Mark("a Redis error, and the buyer tries again"), redisError().Bounds
-	s.Rule = i18n.Mark("Release your own locks and serve a buyer who comes alone, even after an error. Sell at most one ticket to each buyer.")
+	serve := i18n.Mark("Serve a buyer who comes alone, even after an error.")
+	s.rules = rules{unserved: serve, overdue: serve}
 	return s
 }
 
@@ -49,7 +51,7 @@ func lateClick(work time.Duration, kinds appcheck.Kinds) Situation {
 func slowClick() Situation {
 	s := lateClick(slowSale-time.Millisecond, 0)
 	s.Name, s.Title = "slow-click", i18n.Mark("a second click during a slow sale")
-	s.Rule = i18n.Mark("Sell at most one ticket to each buyer, even if the sale is slow.")
+	s.rules = rules{duplicate: i18n.Mark("Sell at most one ticket to each buyer, even if the sale is slow.")}
 	return s
 }
 
@@ -57,7 +59,7 @@ func slowClick() Situation {
 func errorClick() Situation {
 	s := lateClick(20*time.Millisecond, appcheck.LostRequest|appcheck.LostReply)
 	s.Name, s.Title = "error-click", i18n.Mark("a double click and a Redis error")
-	s.Rule = i18n.Mark("Sell at most one ticket to each buyer, even if a command to Redis fails.")
+	s.rules = rules{duplicate: i18n.Mark("Sell at most one ticket to each buyer, even if a command to Redis fails.")}
 	return s
 }
 

@@ -1,5 +1,5 @@
 // Package shopcheck runs handlers of the ticket shop on a model of its database, and checks the data. Start with
-// check.go, which also says what right data is. database.go and queries.go are the model, and table.go has the
+// check.go; damage.go says what right data is. database.go and queries.go are the model, and table.go has the
 // handlers, situations and cells of the lesson's table. exercise.go checks the handler of an exercise.
 // The files whose names begin with "payment" are for exercise 15.
 //
@@ -102,7 +102,6 @@ type Request struct {
 type Situation struct {
 	Name       string
 	Title      string // i18n.Lookup translates it
-	Rule       string // what the exercise's task demands here, shown after any failure; i18n.Lookup translates it
 	Stock      int
 	Requests   []Request
 	UniqueKey  bool          // the database rejects a second ticket of a buyer
@@ -111,10 +110,11 @@ type Situation struct {
 	Outage     time.Duration // all commands of Redis fail until then
 	Bounds     appcheck.Bounds
 
-	// Run is one run of an Application, whose situations have only a name, a title, a rule and bounds besides. It calls
+	// Run is one run of an Application, whose situations have only a name, a title, rules and bounds besides. It calls
 	// start once for each of at most four processes, and gets the reader's function.
-	Run func(run *appcheck.Run, start func(process int) any)
+	Run func(run *appcheck.Run, start func(process int) any) damage
 
+	rules   rules         // what the exercise's task demands here
 	resends bool          // see BoundsFor
 	observe func(Outcome) // gets the data after each run; nil: nothing does
 }
@@ -173,7 +173,7 @@ func withoutLockDetails(tr trace.Trace) trace.Trace {
 
 func (s Situation) program(h Handler) appcheck.Program {
 	if s.Run != nil {
-		return func(run *appcheck.Run) { s.Run(run, h.Start) }
+		return func(run *appcheck.Run) { s.report(run, s.Run(run, h.Start), nil) }
 	}
 	return func(run *appcheck.Run) {
 		db := &database{row: stockRow{stock: s.Stock}, uniqueKey: s.UniqueKey, locks: map[string]*transaction{}}
@@ -202,9 +202,14 @@ func (s Situation) program(h Handler) appcheck.Program {
 		if s.observe != nil {
 			s.observe(outcome)
 		}
-		if damage := s.Damage(outcome); damage != "" {
-			run.Fail(s.unusualErrors(errs) + damage)
-		}
+		s.report(run, s.damage(outcome), errs)
+	}
+}
+
+// report fails a run that has damage. errs has the results of s.Requests.
+func (s Situation) report(run *appcheck.Run, d damage, errs []error) {
+	if d.kind != noDamage {
+		run.Fail(strings.TrimSpace(s.unusualErrors(errs) + d.text + "\n" + s.brokenRule(d.kind, run.Disturbances())))
 	}
 }
 
@@ -241,48 +246,4 @@ func Timeline(r appcheck.Result) string {
 		text += drawing.Fill(Columns, line)
 	}
 	return text
-}
-
-// Outcome is the data after a run.
-type Outcome struct {
-	Stock     int
-	Tickets   []string // their buyers
-	Confirmed []bool   // for each request: its handler has returned nil
-}
-
-// Damage says what is wrong with an outcome, in the language of the output; "": nothing. A ticket without a
-// confirmation is no damage, because a process can crash after its commit.
-func (s Situation) Damage(o Outcome) string {
-	sold, tickets := len(o.Tickets), map[string]int{}
-	switch {
-	case sold > s.Stock && s.Stock == 1:
-		return i18n.Sprintf("%d tickets sold, but there was only 1", sold)
-	case sold > s.Stock:
-		return i18n.Sprintf("%d tickets sold, but there were only %d", sold, s.Stock)
-	}
-	for _, buyer := range o.Tickets {
-		tickets[buyer]++
-		if tickets[buyer] > 1 {
-			return i18n.Sprintf("%s has 2 tickets, but each buyer may have only 1", buyer)
-		}
-	}
-	sales := 0
-	for i, request := range s.Requests {
-		if !o.Confirmed[i] {
-			continue
-		}
-		if tickets[request.Buyer] == 0 {
-			return i18n.Sprintf("a sale to %s was reported but not stored", request.Buyer)
-		}
-		sales++
-	}
-	switch {
-	case o.Stock != s.Stock-sold:
-		return i18n.Sprintf("the stock went from %d to %d, but the number of tickets sold is %d", s.Stock, o.Stock, sold)
-	case sold < s.MinTickets:
-		return i18n.Text("a buyer got no ticket, although one was available")
-	case sales < s.MinSales:
-		return i18n.Sprintf("%d of %d requests succeeded, but at least %d must", sales, len(s.Requests), s.MinSales)
-	}
-	return ""
 }

@@ -124,8 +124,8 @@ func (e Exercise) Check(t *testing.T, h Handler, s Situation, steps string) (res
 	if result.Stopped {
 		return result, errTooManyRuns
 	}
-	if result.Failure != "" && s.Rule != "" {
-		result.Failure += i18n.Sprintf("The rule: %s", i18n.Lookup(s.Rule)) + "\n"
+	if result.Failure != "" && result.Overdue {
+		result.Failure += s.brokenRule(overdue, len(result.Faults))
 	}
 	result.Trace = withoutLockDetails(result.Trace)
 	for n := len(result.Trace); n > 0 && result.Trace[n-1].Kind == trace.KeyExpired; n-- { // no step depends on these

@@ -67,7 +67,7 @@ func scheduledJob() *Application {
 		}, {
 			// A lock that is never released harms only the next report. The first one still has its five minutes.
 			Name: "hour-fault", Title: i18n.Mark("a failure, and then the next hour"),
-			Rule:   i18n.Mark("A call or a command to Redis can fail. Send the report of each period within five minutes anyway."),
+			rules:  rules{unserved: i18n.Mark("A call or a command to Redis can fail. Send the report of each period within five minutes anyway.")},
 			Run:    instances{lags: three[:1], work: time.Second, firstMinute: 55}.run,
 			Bounds: timed(3*reportDeadline, faults.KindFailedCall|appcheck.LostRequest|appcheck.LostReply),
 		}, {
@@ -107,7 +107,7 @@ func (s instances) dueReports(begin time.Time) []dueReport {
 	return due
 }
 
-func (s instances) run(run *appcheck.Run, start func(process int) any) {
+func (s instances) run(run *appcheck.Run, start func(process int) any) damage {
 	begin := time.Now()
 	reports := &reportsModel{
 		work: s.work, byPeriod: map[string]reportState{},
@@ -130,11 +130,11 @@ func (s instances) run(run *appcheck.Run, start func(process int) any) {
 	}
 	run.Wait()
 	for _, r := range due {
-		if damage := r.damage(reports.state(r.period), run.Disturbances()); damage != "" {
-			run.Fail(damage)
-			return
+		if d := r.damage(reports.state(r.period), run.Disturbances()); d.kind != noDamage {
+			return d
 		}
 	}
+	return damage{}
 }
 
 // isOpen reports whether more calls can change the verdict on a report. Without it, every run would last an hour.
@@ -146,22 +146,22 @@ func (s instances) isOpen(r dueReport, state reportState) bool {
 	return state.starts < tooMany+state.failures && time.Since(state.firstSent) < s.watch
 }
 
-// damage says what is wrong with a report; "": nothing. Each fault excuses one more start, because no job can know
+// damage says what is wrong with a report. Each fault excuses one more start, because no job can know
 // whether an interrupted report was sent.
-func (r dueReport) damage(state reportState, faults int) string {
+func (r dueReport) damage(state reportState, faults int) damage {
 	faults += state.failures
 	switch {
 	case state.starts > 1 && faults == 0 && state.stoppedAfter > 0:
-		return i18n.Sprintf("report %s was started %d times because Send's context allowed it only %s, but a report can take up to 90 seconds",
-			r.period, state.starts, trace.Seconds(state.stoppedAfter))
+		return damage{duplicate, i18n.Sprintf("report %s was started %d times because Send's context allowed it only %s, but a report can take up to 90 seconds",
+			r.period, state.starts, trace.Seconds(state.stoppedAfter))}
 	case state.starts > 1 && faults == 0:
-		return i18n.Sprintf("report %s was started %d times, although nothing failed", r.period, state.starts)
+		return damage{duplicate, i18n.Sprintf("report %s was started %d times, although nothing failed", r.period, state.starts)}
 	case state.starts > 1+faults:
-		return i18n.Sprintf("report %s was started %d times, but each fault allows only one extra start", r.period, state.starts)
+		return damage{duplicate, i18n.Sprintf("report %s was started %d times, but each fault allows only one extra start", r.period, state.starts)}
 	case state.firstSent.IsZero() || state.firstSent.After(r.deadline):
-		return i18n.Sprintf("report %s was not sent within 5 minutes", r.period)
+		return damage{unserved, i18n.Sprintf("report %s was not sent within 5 minutes", r.period)}
 	}
-	return ""
+	return damage{}
 }
 
 // reportsModel is the shop.Reports that all instances share.

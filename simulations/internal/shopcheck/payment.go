@@ -41,6 +41,7 @@ func payment() *Application {
 	overlap.Preemptions, twoFaults.Faults = 2, 2
 	crashInOverlap := within(crash)
 	crashInOverlap.Preemptions = 1
+	answerAgain := i18n.Mark("After a crash, answer again within a minute.")
 	return &Application{
 		Function: "Checkout", Parameters: "context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment",
 		Accepts: hasType[Checkout],
@@ -52,14 +53,14 @@ func payment() *Application {
 			givesUp.situation("gives-up", i18n.Mark("up to 2 faults, and the client gives up"), twoFaults),
 			{
 				Name: "crash", Title: i18n.Mark("a crash, and the client comes back"),
-				Rule: i18n.Mark("Pay an order at most once, never without its debit, and answer with nil only if it is paid. After a crash, answer again within a minute."),
-				Run:  comesBack.run, Bounds: timed(afterRecovery+10*time.Second, crash),
+				rules: rules{unserved: answerAgain, overdue: answerAgain},
+				Run:   comesBack.run, Bounds: timed(afterRecovery+10*time.Second, crash),
 			},
 			one.situation("redis-error", i18n.Mark("a Redis request or reply is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
 			{
 				Name: "redis-down", Title: i18n.Mark("Redis is down for a minute"),
-				Rule: i18n.Mark("Answer with nil if the order is paid, and with ErrNoFunds if the balance is too low. Commands to Redis can fail."),
-				Run:  noRedis.run, Bounds: within(0),
+				rules: rules{wrongAnswer: i18n.Mark("Answer with nil if the order is paid, and with ErrNoFunds if the balance is too low. Commands to Redis can fail.")},
+				Run:   noRedis.run, Bounds: within(0),
 			},
 			down.situation("outage", i18n.Mark("the provider is down for a minute"), within(0)),
 			silent.situation("no-replies", i18n.Mark("Pay pays without replying for a minute"), within(0)),
@@ -88,7 +89,7 @@ func (c checkouts) situation(name, title string, bounds appcheck.Bounds) Situati
 	return Situation{Name: name, Title: title, Bounds: bounds, Run: c.run}
 }
 
-func (c checkouts) run(run *appcheck.Run, start func(process int) any) {
+func (c checkouts) run(run *appcheck.Run, start func(process int) any) damage {
 	customer := &customer{
 		wallet: &wallet{balance: c.funds, orders: map[string]bool{}, locks: map[string]*walletTx{}},
 		provider: &provider{
@@ -118,9 +119,7 @@ func (c checkouts) run(run *appcheck.Run, start func(process int) any) {
 		process(len(c.orders), customer.requests, c.comesBack, time.Second)
 	}
 	run.Wait()
-	if damage := customer.damage(c.funds, !c.givesUp); damage != "" {
-		run.Fail(damage)
-	}
+	return customer.damage(c.funds, !c.givesUp)
 }
 
 // customer is the client of the handler. It repeats each request until that has an answer: nil or shop.ErrNoFunds.
@@ -199,19 +198,19 @@ func (c *customer) record(r *paymentRequest, err error) bool {
 }
 
 // damage is books.damage, and also checks the answers.
-func (c *customer) damage(funds int, needsAnswers bool) string {
+func (c *customer) damage(funds int, needsAnswers bool) damage {
 	if len(c.unpaid) > 0 {
-		return i18n.Sprintf("order %s was confirmed but had not been paid", c.unpaid[0])
+		return damage{wrongAnswer, i18n.Sprintf("order %s was confirmed but had not been paid", c.unpaid[0])}
 	}
 	settled := !slices.ContainsFunc(c.requests, func(r *paymentRequest) bool { return !r.answered })
-	damage := books{
+	d := books{
 		funds: funds, balance: c.wallet.balance, stored: c.wallet.orders, paid: c.provider.paid, refused: c.refused, settled: settled,
 	}.damage()
-	if damage == "" && needsAnswers && len(c.abandoned) > 0 {
+	if d.kind == noDamage && needsAnswers && len(c.abandoned) > 0 {
 		r := c.abandoned[0]
-		return i18n.Sprintf("order %s never gets an answer; its last error is %s", r.order, strconv.Quote(r.lastError))
+		return damage{unserved, i18n.Sprintf("order %s never gets an answer; its last error is %s", r.order, strconv.Quote(r.lastError))}
 	}
-	return damage
+	return d
 }
 
 // Price is the amount of every order.
@@ -226,30 +225,30 @@ type books struct {
 	settled        bool            // every request has an answer
 }
 
-// damage says what is wrong with the books, in the language of the output; "": nothing. A debit without its payment is
+// damage says what is wrong with the books. A debit without its payment is
 // no damage until the books are settled, because a process can crash between the two.
-func (b books) damage() string {
+func (b books) damage() damage {
 	paid, debited := 0, b.funds-b.balance
 	for _, order := range slices.Sorted(maps.Keys(b.paid)) {
 		if b.paid[order] != Price {
-			return i18n.Sprintf("order %s costs %d, but %d was paid and %d debited", order, Price, b.paid[order], debited)
+			return damage{wrongData, i18n.Sprintf("order %s costs %d, but %d was paid and %d debited", order, Price, b.paid[order], debited)}
 		}
 		paid += Price
 	}
 	debitedTooMuch := b.settled && paid < debited
 	for _, order := range b.refused {
 		if b.paid[order] > 0 {
-			return i18n.Sprintf("order %s was refused for lack of funds but was paid", order)
+			return damage{wrongAnswer, i18n.Sprintf("order %s was refused for lack of funds but was paid", order)}
 		}
 		if b.stored[order] && debitedTooMuch {
-			return i18n.Sprintf("order %s was answered with ErrNoFunds, although the balance was not too low: %d was paid, but %d debited", order, paid, debited)
+			return damage{wrongAnswer, i18n.Sprintf("order %s was answered with ErrNoFunds, although the balance was not too low: %d was paid, but %d debited", order, paid, debited)}
 		}
 	}
 	switch {
 	case paid > debited || debitedTooMuch:
-		return i18n.Sprintf("%d was paid, but %d debited", paid, debited)
+		return damage{wrongData, i18n.Sprintf("%d was paid, but %d debited", paid, debited)}
 	case len(b.refused) > 0 && b.balance >= Price:
-		return i18n.Sprintf("order %s was refused, although the balance is %d", b.refused[0], b.balance)
+		return damage{wrongAnswer, i18n.Sprintf("order %s was refused, although the balance is %d", b.refused[0], b.balance)}
 	}
-	return ""
+	return damage{}
 }
