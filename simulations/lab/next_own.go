@@ -11,11 +11,37 @@ import (
 )
 
 // previewOwnLesson prints the last lesson, and leaves the bookmark alone, because no other command shows that lesson.
+// Once the reader has edited the task's files, it also checks them. An unsolved task is not an error here.
 func (l *Lab) previewOwnLesson() error {
 	if err := l.printOwnLesson(); err != nil {
 		return err
 	}
-	return l.printEnding(i18n.Sprintf("Your place in the course has not changed. To continue from there: `%s`", commands.Make("next")))
+	place := i18n.Sprintf("Your place in the course has not changed. To continue from there: `%s`", commands.Make("next"))
+	again := commands.Make("next", ownLesson)
+	if !seatsEdited(l.Root) {
+		return l.printEnding(place + "\n\n" + i18n.Sprintf("To get this task checked, edit `%s`, then run `%s`", l.path(buyersFile), again))
+	}
+	if l.hasQuit() { // the reader has skipped the lesson or its solution, but still needs the result
+		l.Out, l.pager = progressCleaner{l.pager.Out, l}, nil
+	}
+	state, output, err := l.runSeats()
+	if err != nil {
+		return err
+	}
+	if !state.done() {
+		fmt.Fprintln(l.Out)
+		return l.printMissingStep(state, output, again)
+	}
+	_, advice := l.describeSeats(state)
+	return l.printEnding(advice + "\n\n" + place)
+}
+
+// runSeats is checkSeats with a progress line. Ctrl-C ends it with the error interrupted.
+func (l *Lab) runSeats() (seatsState, string, error) {
+	l.showBusy(i18n.Text("building and running your tests"))
+	ctx, stop := interruptible()
+	defer stop()
+	return l.checkSeats(ctx)
 }
 
 // printOwnTask prints the last lesson up to its task, and returns the rest.
@@ -76,10 +102,7 @@ func (v *visit) finishOwnLesson() (ending string, err error) {
 	if v.hasQuit() {
 		return "", nil
 	}
-	v.showBusy(i18n.Text("building and running your tests"))
-	ctx, stop := interruptible()
-	state, output, err := v.checkSeats(ctx)
-	stop()
+	state, output, err := v.runSeats()
 	if err != nil {
 		return "", err
 	}
@@ -160,7 +183,7 @@ func (l *Lab) printSeatsProgress(ctx context.Context) (next string, err error) {
 		return "", nil
 	case place == solutionStop:
 		return commands.Make("next"), nil
-	case state == seatsOversold: // go test passes, and make next checks the task only in its place
+	case state == seatsOversold: // go test passes, so the reader needs to see our run
 		fmt.Fprintln(l.Out)
 		err = l.printMissingStep(state, output, commands.Make("progress"))
 	case place == endStop:

@@ -194,7 +194,7 @@ func TestFailureInTheCourseHasNoLaterTerms(t *testing.T) {
 func TestOwnLessonKeepsThePlace(t *testing.T) {
 	testlevel.Long(t)
 	l := newLearner(t, newLab(t))
-	require.Regexp(t, `(?s)locktest.Explore.*make next\n$`, l.jump(ownLesson))
+	require.Regexp(t, `(?s)locktest.Explore.*make\s+next\s+STAGE=own\n$`, l.jump(ownLesson))
 	require.NoFileExists(t, filepath.Join(l.Root, bookmarkFile))
 	for before, after := range map[string]string{"lesson 4": "lesson 4", "end": "end",
 		"lesson own": solutionStop, solutionStop: solutionStop, "finished": solutionStop, endStop: endStop} {

@@ -39,6 +39,7 @@ func newLearner(t *testing.T, lab testLab) *learner {
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(filepath.Join(root, name), text, 0o644))
 	}
+	resetSeats(t, root)
 	for _, e := range workshop.All() {
 		_, err := e.Reset(root)
 		require.NoError(t, err)

@@ -3,6 +3,8 @@ package lab
 import (
 	"context"
 	"errors"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -137,4 +139,17 @@ func (l *Lab) checkSeats(ctx context.Context) (seatsState, string, error) {
 		return state, "", interrupted
 	}
 	return state, run.output, failure
+}
+
+// seatsEdited reports whether a Go file of the task is new or differs from its starter. Line endings and a byte-order
+// mark do not count.
+func seatsEdited(root string) bool {
+	read := func(name string) string {
+		text, _ := os.ReadFile(filepath.Join(root, seatsFolder, name)) // a new file has no starter
+		return strings.NewReplacer("\r", "", "\ufeff", "").Replace(string(text))
+	}
+	files, _ := os.ReadDir(filepath.Join(root, seatsFolder))
+	return slices.ContainsFunc(files, func(file os.DirEntry) bool {
+		return filepath.Ext(file.Name()) == ".go" && read(file.Name()) != read(file.Name()+".starter")
+	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/markdown"
 )
 
 // seatsWith fakes go test, given the result of the reader's test with each version of book.
@@ -125,7 +126,7 @@ func TestLogDoesNotHideTheFailingRun(t *testing.T) {
 	}
 }
 
-func TestOwnLessonIsCheckedOnlyInItsPlace(t *testing.T) {
+func TestUneditedOwnLessonIsCheckedOnlyInItsPlace(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	l.fakeSeats = func(string) seatsRun { panic("nothing is to be checked") }
 	require.NoError(t, bookmark{next: "complete"}.save(l.Root))
@@ -133,6 +134,47 @@ func TestOwnLessonIsCheckedOnlyInItsPlace(t *testing.T) {
 	require.NoError(t, bookmark{next: "exercise 2"}.save(l.Root))
 	require.Contains(t, l.jump(ownLesson), "tx.take")
 	require.Equal(t, "exercise 2", readBookmark(l.Root).next)
+}
+
+func TestPreviewEndsWithTheResultOfTheCourse(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		l := newLearner(t, lab)
+		require.NoError(t, os.WriteFile(filepath.Join(l.Root, buyersFile), []byte("package seats\n"), 0o644))
+		require.NoError(t, bookmark{next: "exercise 2"}.save(l.Root))
+		for _, keys := range []string{"", "q\n", strings.Repeat("\n", 30)} {
+			for own, ending := range map[string]string{"fail": `(?s)OUTPUT.*make\s+next\s+STAGE=own\n$`, "pass": `make\s+next\n$`} {
+				if keys != "" {
+					l.useTerminal(keys)
+				}
+				l.fakeSeats = seatsWith(own, "fail", "pass")
+				state, _ := judgeSeats(l.fakeSeats)
+				_, advice := l.describeSeats(state)
+				text := l.jump(ownLesson)
+				require.Contains(t, text, markdown.Render(advice, false))
+				require.Regexp(t, ending, text)
+				require.Equal(t, keys == "", strings.Contains(text, "tx.take"), "a terminal asks before the solution")
+				require.Equal(t, "exercise 2", readBookmark(l.Root).next)
+			}
+		}
+	})
+}
+
+func TestSeatsEdited(t *testing.T) {
+	for _, c := range []struct {
+		file, text string
+		want       bool
+	}{
+		{"book_test.go", "\ufeffpackage seats\r\n", false},
+		{"book_test.go", "package seats // mine\n", true},
+		{"mine_test.go", "package seats\n", true},
+		{"notes.txt", "mine", false},
+	} {
+		root := t.TempDir()
+		require.NoError(t, os.MkdirAll(filepath.Join(root, seatsFolder), 0o755))
+		require.NoError(t, os.WriteFile(filepath.Join(root, bookFile+".starter"), []byte("package seats\n"), 0o644))
+		require.NoError(t, os.WriteFile(filepath.Join(root, seatsFolder, c.file), []byte(c.text), 0o644))
+		require.Equal(t, c.want, seatsEdited(root), c)
+	}
 }
 
 func TestOwnLessonWithoutASavedBookmark(t *testing.T) {
@@ -157,4 +199,16 @@ func TestInterruptedSeatsCheckHasNoResult(t *testing.T) {
 	cancel()
 	_, _, err := (&Lab{Root: t.TempDir()}).checkSeats(ctx)
 	require.ErrorIs(t, err, interrupted)
+}
+
+// resetSeats restores the task in a copy of the lab, because the reader may have worked on it.
+func resetSeats(t *testing.T, root string) {
+	files, err := filepath.Glob(filepath.Join(root, seatsFolder, "*.go"))
+	require.NoError(t, err)
+	for _, file := range files {
+		require.NoError(t, os.Remove(file))
+		if starter, err := os.ReadFile(file + ".starter"); err == nil {
+			require.NoError(t, os.WriteFile(file, starter, 0o644))
+		}
+	}
 }
