@@ -48,6 +48,7 @@ var classes = []struct {
 	{"token of the process; watchdog", "one-process", judge.OwnerOnly, TwoHolders, "2", false},
 	{"hangs in a second use", "second-use", judge.Sound, Failure, "", false},
 	{"hangs with a short TTL", "short-ttl", judge.Sound, Failure, "", false},
+	{"takes 0 for success", "last-moment", judge.Exclusion, Unprotected, "", false},
 	{"truncates", "short-ttl", judge.NoOrphan, Blocked, "1", true},
 	{"watchdog; gives up", "long-work", judge.Exclusion, TwoHolders, "5", false},
 	{"watchdog; too rarely", "long-work", judge.Exclusion, TwoHolders, "5", true},

@@ -19,7 +19,7 @@ func (c Conclusion) Solution(violation Finding) (solution string) {
 	if violation.Admitted { // a rule has no conflict, and lets no lease end
 		return cmp.Or(solutionByRule[violation.RuleName], "1")
 	}
-	if violation.releasesLaterAcquisition() || violation.lacksScript() || violation.inheritsTTL() {
+	if violation.releasesLaterAcquisition() || violation.lacksScript() || violation.inheritsTTL() || violation.inLastMoment() {
 		return "" // no lesson shows these, so the result names the fix
 	}
 	event := violation.conflict()
@@ -80,6 +80,12 @@ func (f Finding) byWatchdog() bool {
 // nothing else has this conflict there.
 func (f Finding) inheritsTTL() bool {
 	return f.Sequences && f.conflict().Conflict.Kind == trace.OutlivesOwner
+}
+
+// inLastMoment reports whether the attempt in a lease's last millisecond has admitted a process or changed the holder's key.
+func (f Finding) inLastMoment() bool {
+	unsafe := f.Invariant == judge.Exclusion || f.Invariant == judge.OwnerOnly
+	return unsafe && f.Race == races.LastMoment.Name && f.Run != nil && races.HitsLastMoment(f.Run.Trace)
 }
 
 // renewsAfterFailedUnlock reports whether the lock stays for ever, and its lease has grown since its owner's Unlock failed.

@@ -142,6 +142,10 @@ func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (
 		}
 		err := l.client.Set(ctx, l.key, token, ttl).Err()
 		return err == nil, err
+	case l.has("takes 0 for success"):
+		const script = "if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 0 end return redis.call('PTTL', KEYS[1])"
+		left, err := l.client.Eval(ctx, script, []string{l.key}, token, ttl.Milliseconds()).Int()
+		return err == nil && left == 0, err
 	case l.has("always sets the TTL"):
 		defer l.client.PExpire(ctx, l.key, ttl)
 	case l.has("accepts errors"):

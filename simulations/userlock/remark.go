@@ -22,6 +22,10 @@ func (f Finding) Remark() string {
 	if f.inheritsTTL() {
 		return i18n.Text("Each acquisition must set the TTL that its own call asks for, even if the lock was used before.")
 	}
+	if f.inLastMoment() {
+		return i18n.Text("B tried half a millisecond before the lease expired, although the timeline rounds that time. " +
+			"PTTL is 0 then, but the key still exists, so a lock must not take 0 to mean \"acquired\" or \"free\".")
+	}
 	if f.acceptsErrorReply() {
 		return i18n.Text("The lock reported success although Redis had replied with an error, as a replica or a full server does. " +
 			"It must return that error, or false.")

@@ -17,8 +17,8 @@
 // go doc ./simulations/internal/sequences describes. make report shows each violation next to the source code.
 //
 // Further races test everyday use: simultaneous calls, work for 100 leases (8 in real time), work after a wait, a missing
-// wake-up, and a TTL under a second, which a lock may refuse. A watchdog must renew atomically, keep the TTL, and stop
-// after Unlock. Unlock is also called without an acquisition.
+// wake-up, an attempt in a lease's last millisecond, and a TTL under a second, which a lock may refuse. A watchdog must
+// renew atomically, keep the TTL, and stop after Unlock. Unlock is also called without an acquisition.
 //
 // Once a violation has shown two holders or an unprotected one, plain make judge skips the remaining explorations: see
 // Lock.StopsEarly.
@@ -57,6 +57,8 @@
 //   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
 //     failed renewal.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
+//   - Only TryLock is called in a lease's last millisecond, when PTTL is 0. That race is skipped in real time, and if the
+//     lock sleeps before its first command.
 //   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.

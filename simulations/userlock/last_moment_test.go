@@ -1,0 +1,40 @@
+package userlock
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/verdict"
+)
+
+func lastMomentOf(t *testing.T, words string) Finding {
+	s := sessionFor(t, words)
+	s.Race = races.LastMoment.Name
+	return concludeWithoutRules(s).Last()
+}
+
+// The times of a race are scaled to the lock's own lease, but a millisecond must stay a millisecond.
+func TestLastMomentIsHitWithAnyLease(t *testing.T) {
+	for _, words := range append(slices.Sorted(maps.Keys(ownLeases)), "", "watchdog", "waits") {
+		t.Run(words, func(t *testing.T) {
+			require.Equal(t, verdict.Holds, lastMomentOf(t, words).Verdict)
+			found := lastMomentOf(t, words+"; takes 0 for success")
+			require.Equal(t, verdict.Broken, found.Verdict)
+			require.Contains(t, found.Remark(), "PTTL is 0")
+		})
+	}
+}
+
+func TestLastMomentDoesNotHoldIfItIsMissed(t *testing.T) {
+	found := lastMomentOf(t, "sleeps; takes 0 for success")
+	require.Equal(t, verdict.NotOffered, found.Verdict)
+	require.Contains(t, found.Reason, "last millisecond")
+
+	report := races.NewSimulation(flawedSubject(), races.Traits{RealTime: true}).Play(t, races.LastMoment)
+	require.Equal(t, verdict.NotOffered, report.Verdict)
+	require.Contains(t, report.Reason, "real time")
+}
