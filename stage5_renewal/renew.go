@@ -12,6 +12,10 @@ type watchdog struct {
 	cancel context.CancelCauseFunc
 	start  *time.Timer   // starts renewLoop
 	done   chan struct{} // closed once renewLoop returns or can't start
+
+	// lastErr is the error of the last renewal that finished, or nil if it
+	// succeeded. Read it only after done is closed.
+	lastErr error
 }
 
 // startWatchdog schedules renewLoop for when the first renewal is due, so
@@ -45,6 +49,10 @@ func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
 			next.Reset(lease.ttl / 3)
 			go l.renewOnce(w.ctx, lease, lease.validUntil(), replies)
 		case reply := <-replies:
+			// An error after the expiry can't be why the lock was lost.
+			if reply.err == nil || lease.valid() {
+				w.lastErr = reply.err
+			}
 			switch {
 			case reply.err != nil: // the next renewal may still be in time
 			case !reply.extended: // the key no longer has our token

@@ -122,9 +122,19 @@ func (l *Lock) releaseAfterWork(ctx context.Context) error {
 	err := l.Unlock(ctx)
 	switch {
 	case l.state == releasing: // err includes ErrLost if the lock was lost
-		return fmt.Errorf("%w: %w", ErrNotReleased, err)
+		return fmt.Errorf("%w: %w", ErrNotReleased, l.explainLoss(err))
 	case err != nil: // the lock was lost, whether or not the watchdog noticed
-		return ErrLost
+		return l.explainLoss(ErrLost)
 	}
 	return nil
+}
+
+// explainLoss adds the last renewal's error to an ErrLost. It adds only the
+// text, so that errors.Is can't mistake a renewal's timeout for the caller's.
+func (l *Lock) explainLoss(err error) error {
+	renewalErr := l.watchdog.Load().lastErr
+	if renewalErr == nil || !errors.Is(err, ErrLost) {
+		return err
+	}
+	return fmt.Errorf("%w (the last renewal failed: %v)", err, renewalErr)
 }
