@@ -217,6 +217,9 @@ func TestProgramThatCannotBeJudged(t *testing.T) {
 			c := judged.Conclude(lock)
 			require.Equal(t, verdict.NotJudged, c.Verdict)
 			require.Contains(t, c.Reason, reason)
+			if behaviour == "hang" {
+				require.Contains(t, c.Guidance[0], "the lock itself may be stuck")
+			}
 		})
 	}
 	lock := Lock{Program: "no-such-program --now", Dir: t.TempDir()}
