@@ -21,6 +21,10 @@
 // before the woken waiter does. A holder that crashes wakes no one, so each
 // waiter also retries when the lease expires (see retry.go).
 //
+// A client that subscribes to a matching pattern, as with PSUBSCRIBE *, also
+// counts as a receiver in unlock.lua. If the first waiter has died, the release
+// then wakes no other waiter, and the next one can sleep for up to ten seconds.
+//
 // # Late and lost replies
 //
 // Cancelling a context does not interrupt a command that was already sent. The

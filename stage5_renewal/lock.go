@@ -13,9 +13,10 @@
 // returns when the wait expires or ctx is cancelled. With a wait of 0, only ctx
 // and the client's timeouts limit the attempt.
 //
-// The release that follows the work ignores ctx and is limited only by the
-// client's timeouts. The optional part of lesson 5 lists the resulting times
-// for the default options.
+// The release that follows the work ignores ctx. It is limited by the client's
+// timeouts and by its own deadline of one TTL (at least a second), which can
+// end a wait for a pooled connection. The optional part of lesson 5 lists the
+// resulting times for the default options.
 package renewal
 
 import (
@@ -199,11 +200,12 @@ func (l *Lock) Context() context.Context {
 // Otherwise it returns ErrNotHeld. If Context was already cancelled with
 // ErrLost, the result includes ErrLost.
 //
-// Unlock works even if ctx is done. It is limited only by the client's
-// timeouts, or by one ttl while a Cluster is moving the key. After a Redis
-// error, the lock still counts as held, so call Unlock again. Redis remembers a
-// release for one ttl, so a second call or a resent script gets the same
-// answer.
+// Unlock works even if ctx is done. It has its own deadline of one ttl (at
+// least a second), which ends a wait for a pooled connection or for a Cluster
+// that is moving the key. The client's timeouts limit a command that was
+// already sent. After a Redis error, the lock still counts as held, so call
+// Unlock again. Redis remembers a release for one ttl, so a second call or a
+// resent script gets the same answer.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy

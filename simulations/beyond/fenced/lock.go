@@ -204,11 +204,12 @@ func (l *Lock) FencingToken() int64 {
 // Otherwise it returns ErrNotHeld. If Context was already cancelled with
 // ErrLost, the result includes ErrLost.
 //
-// Unlock works even if ctx is done. It is limited only by the client's
-// timeouts, or by one ttl while a Cluster is moving the key. After a Redis
-// error, the lock still counts as held, so call Unlock again. Redis remembers a
-// release for one ttl, so a second call or a resent script gets the same
-// answer.
+// Unlock works even if ctx is done. It has its own deadline of one ttl (at
+// least a second), which ends a wait for a pooled connection or for a Cluster
+// that is moving the key. The client's timeouts limit a command that was
+// already sent. After a Redis error, the lock still counts as held, so call
+// Unlock again. Redis remembers a release for one ttl, so a second call or a
+// resent script gets the same answer.
 func (l *Lock) Unlock(ctx context.Context) error {
 	if !l.busy.TryLock() {
 		return ErrBusy
