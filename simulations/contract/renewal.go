@@ -58,7 +58,7 @@ func (rt *ruleTest) stopsBeforeRelease() {
 		cancelled := held.Err() != nil
 		reply.Go()
 		rt.succeeds(promptly, done, "Unlock by the holder") // first, so that the transcript has the command
-		rt.check(cancelled, "Context while Unlock waits for Redis to reply", i18n.Text("it to be cancelled"), i18n.Text("a context that is still active"))
+		rt.check(cancelled, i18n.Mark("Context while Unlock waits for Redis to reply"), i18n.Text("it to be cancelled"), i18n.Text("a context that is still active"))
 		rt.requireEnded(held, rt.errs.NotHeld, "after Unlock")
 	}
 }
