@@ -1,8 +1,6 @@
 package userlock
 
 import (
-	"maps"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -19,20 +17,23 @@ func lastMomentOf(t *testing.T, words string) Finding {
 
 // The times of a race are scaled to the lock's own lease, but a millisecond must stay a millisecond.
 func TestLastMomentIsHitWithAnyLease(t *testing.T) {
-	for _, words := range append(slices.Sorted(maps.Keys(ownLeases)), "", "watchdog", "waits") {
+	for _, words := range []string{"", "watchdog", "waits", "3s", "5m", "margin", "down, and more", "up", "twice", "half"} {
 		t.Run(words, func(t *testing.T) {
 			require.Equal(t, verdict.Holds, lastMomentOf(t, words).Verdict)
 			found := lastMomentOf(t, words+"; takes 0 for success")
 			require.Equal(t, verdict.Broken, found.Verdict)
-			require.Contains(t, found.Remark(), "PTTL is 0")
+			require.Contains(t, found.Sentence(), "just before the lease expires, when PTTL is 0")
+			require.Contains(t, found.Remark(), "must not take 0")
 		})
 	}
 }
 
 func TestLastMomentDoesNotHoldIfItIsMissed(t *testing.T) {
-	found := lastMomentOf(t, "sleeps; takes 0 for success")
-	require.Equal(t, verdict.NotOffered, found.Verdict)
-	require.Contains(t, found.Reason, "last millisecond")
+	for _, words := range []string{"sleeps", "times 1000", "by 1000"} {
+		found := lastMomentOf(t, words+"; takes 0 for success")
+		require.Equal(t, verdict.NotOffered, found.Verdict)
+		require.Contains(t, found.Reason, "last millisecond")
+	}
 
 	report := races.NewSimulation(flawedSubject(), races.Traits{RealTime: true}).Play(t, races.LastMoment)
 	require.Equal(t, verdict.NotOffered, report.Verdict)
