@@ -54,6 +54,7 @@ func TestWithLockSaysWhyItLostTheLock(t *testing.T) {
 		{"an error, then no reply", []error{nil, errFirst, errHangs}, lost + " (the last renewal failed: first)"},
 		{"no reply", []error{nil, errHangs, errHangs}, lost},
 		{"an error during the wait", []error{errFirst, nil, errHangs, errHangs}, lost},
+		{"a timeout that a success has overtaken", []error{nil, errHangs, nil, errHangs, errHangs}, lost},
 		{"an error before a success", []error{nil, errFirst, nil, errHangs, errHangs}, lost},
 		{
 			"the release fails too", []error{nil, errFirst, errFirst, errSecond},

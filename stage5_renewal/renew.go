@@ -49,10 +49,7 @@ func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
 			next.Reset(lease.ttl / 3)
 			go l.renewOnce(w.ctx, lease, lease.validUntil(), replies)
 		case reply := <-replies:
-			// An error after the expiry can't be why the lock was lost.
-			if reply.err == nil || lease.valid() {
-				w.lastErr = reply.err
-			}
+			w.noteResult(reply, lease)
 			switch {
 			case reply.err != nil: // the next renewal may still be in time
 			case !reply.extended: // the key no longer has our token
@@ -73,6 +70,15 @@ type renewalReply struct {
 	sent     time.Time
 	extended bool
 	err      error
+}
+
+// noteResult updates lastErr. An error can't explain a loss if a later renewal
+// has already succeeded, or if the lease had already expired.
+func (w *watchdog) noteResult(reply renewalReply, lease *leaseInfo) {
+	current := reply.sent.After(lease.sent) && lease.valid()
+	if reply.err == nil || current {
+		w.lastErr = reply.err
+	}
 }
 
 // renewOnce sends one renewal. Its deadline is the expiry of the current lease,
