@@ -33,6 +33,7 @@ func TestStagesKeepTheRulesOfTheExercises(t *testing.T) {
 // hidesConnectionError is stage 3, but its Unlock never returns the connection error.
 type hidesConnectionError struct {
 	*lua.Lock
+	client  redis.UniversalClient
 	retries bool
 }
 
@@ -43,14 +44,15 @@ func (l hidesConnectionError) Unlock(ctx context.Context) error {
 	case l.retries:
 		return l.Lock.Unlock(ctx)
 	}
+	l.client.Publish(ctx, "free", "")
 	return lua.ErrNotHeld
 }
 
-// The first Unlock sends EVALSHA and then EVAL, which must not count as a retry.
+// The first Unlock sends EVALSHA, EVAL and PUBLISH, none of which may count as a retry.
 func TestErrNotHeldAfterALostReplyNeedsARetry(t *testing.T) {
 	for retries, what := range map[bool]string{true: "", false: "Unlock whose reply is lost"} {
 		subject := locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
-			return hidesConnectionError{lua.New(client, name), retries}
+			return hidesConnectionError{lua.New(client, name), client, retries}
 		}}
 		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 			failure := failureOf(func(rt *ruleTest) {

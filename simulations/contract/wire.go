@@ -39,15 +39,6 @@ type Stop struct {
 // Go releases the command. Call it once.
 func (s *Stop) Go() { close(s.released) }
 
-func (s *Stop) wasReached() bool {
-	select {
-	case <-s.Reached:
-		return true
-	default:
-		return false
-	}
-}
-
 // NewWire puts a wire under the client. The end of t releases every command that is held.
 func NewWire(t *testing.T, client redis.UniversalClient) *Wire {
 	w := &Wire{testEnd: t.Context().Done()}
@@ -162,4 +153,18 @@ func (w *Wire) stopNext(stops *[]*Stop) (loseReply bool) {
 	case <-w.testEnd:
 	}
 	return stop.loseReply
+}
+
+// countRequests counts a client's commands and pipelines. It omits those that say nothing about a key: PUBLISH, UNWATCH,
+// and a script that Redis does not know yet.
+func countRequests(client redis.UniversalClient) *atomic.Int32 {
+	requests := new(atomic.Int32)
+	client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		err := send(ctx, cmds)
+		if name := cmds[0].Name(); name != "publish" && name != "unwatch" && !redis.HasErrorPrefix(err, "NOSCRIPT") {
+			requests.Add(1)
+		}
+		return err
+	}))
+	return requests
 }

@@ -109,6 +109,9 @@ var lockMistakes = []answer{
 	{exercise: 4, name: "nil after the timer", breaks: "the rules of step 1", rule: "the others keep waiting", story: "an early return", edits: []edit{
 		{untilExpiry + ":", "time.After(max(left, 0) + time.Millisecond):\n_, err := l.TryLock(ctx, ttl)\nreturn err"},
 	}},
+	{exercise: 4, name: "nil a second after the timer", breaks: "the rules of step 1", rule: "the others keep waiting", story: "an early return", edits: []edit{
+		{untilExpiry + ":", "time.After(max(left, 0) + time.Millisecond):\nif taken, _ := l.TryLock(ctx, ttl); !taken {\ntime.Sleep(time.Second)\n}\nreturn nil"},
+	}},
 	{exercise: 4, name: "nil after a message", breaks: "handoff", edits: []edit{
 		{"case <-events:", "case event := <-events:\nif _, ok := event.(*redis.Message); ok {\n_, err := l.TryLock(ctx, ttl)\nreturn err\n}"},
 	}},
