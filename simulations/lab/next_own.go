@@ -8,21 +8,26 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/terminal"
 )
 
 // previewOwnLesson prints the last lesson, and leaves the bookmark alone, because no other command shows that lesson.
 // Once the reader has edited the task's files, it also checks them. An unsolved task is not an error here.
 func (l *Lab) previewOwnLesson() error {
+	edited := seatsEdited(l.Root)
+	if edited && l.pager != nil {
+		fmt.Fprintln(l.Out, paragraphs(i18n.Text("Your result follows the lesson. To skip to it, quit at any prompt.")))
+	}
 	if err := l.printOwnLesson(); err != nil {
 		return err
 	}
 	place := i18n.Sprintf("Your place in the course has not changed. To continue from there: `%s`", commands.Make("next"))
 	again := commands.Make("next", ownLesson)
-	if !seatsEdited(l.Root) {
+	if !edited {
 		return l.printEnding(place + "\n\n" + i18n.Sprintf("To get this task checked, edit `%s`, then run `%s`", l.path(buyersFile), again))
 	}
-	if l.hasQuit() { // the reader has skipped the lesson or its solution, but still needs the result
-		l.Out, l.pager = progressCleaner{l.pager.Out, l}, nil
+	if p := l.pager; l.hasQuit() { // the reader has skipped the lesson or its solution, but still needs the result
+		*p = terminal.Pager{Out: p.Out, In: p.In, Columns: p.Columns, Rows: p.Rows, Prompt: p.Prompt}
 	}
 	state, output, err := l.runSeats()
 	if err != nil {
