@@ -6,10 +6,12 @@ import (
 	"strings"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/schedule"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -69,6 +71,9 @@ func (l *Lab) replayLock(args arguments) error {
 	last := judged.Last()
 	if last.Verdict == verdict.NotOffered && lock.Schedule != "" { // the schedule does not fit the lock
 		return errors.New(strings.TrimSpace(last.Story))
+	}
+	if remark := last.Remark(); remark != "" && lock.Race == races.LastMoment.Name { // its timeline alone would mislead
+		last.Story += "\n" + drawing.Fill(markdown.Width-4, remark)
 	}
 	return l.printRun(args.run, judged.Conclude(lock).Folder, last.Verdict.Word(), last.Story)
 }

@@ -64,7 +64,8 @@ func (s *session) replayStep() step {
 	if sequences.Is(s.Schedule) {
 		return s.sequenceReplayStep()
 	}
-	if s.Race != "" {
+	onlySimulated := s.Race == races.LastMoment.Name && !s.kind.needsRealTime(races.LastMoment) // a server would skip it
+	if s.Race != "" && !onlySimulated {
 		for _, step := range s.kind.realTimeSteps() {
 			if step.Race == s.Race {
 				return step

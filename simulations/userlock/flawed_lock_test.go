@@ -146,6 +146,9 @@ func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (
 		const script = "if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 0 end return redis.call('PTTL', KEYS[1])"
 		left, err := l.client.Eval(ctx, script, []string{l.key}, token, ttl.Milliseconds()).Int()
 		return err == nil && left == 0, err
+	case l.has("takes 0 for no TTL"):
+		const script = "if redis.call('PTTL', KEYS[1]) <= 0 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end"
+		l.client.Eval(ctx, script, []string{l.key}, ttl.Milliseconds())
 	case l.has("always sets the TTL"):
 		defer l.client.PExpire(ctx, l.key, ttl)
 	case l.has("accepts errors"):

@@ -6,6 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
 )
 
@@ -38,4 +41,19 @@ func TestLastMomentDoesNotHoldIfItIsMissed(t *testing.T) {
 	report := races.NewSimulation(flawedSubject(), races.Traits{RealTime: true}).Play(t, races.LastMoment)
 	require.Equal(t, verdict.NotOffered, report.Verdict)
 	require.Contains(t, report.Reason, "real time")
+}
+
+// Waiters that poll quickly would keep a crashed holder's key alive.
+func TestLastMomentFindsAnExtendedLease(t *testing.T) {
+	found := lastMomentOf(t, "takes 0 for no TTL")
+	require.Equal(t, judge.OwnerOnly, found.Invariant)
+	require.Contains(t, found.Remark(), "no TTL")
+}
+
+func TestLastMomentIsReplayedInTheSimulation(t *testing.T) {
+	testlevel.Long(t)
+	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+	s := sessionFor(t, "takes 0 for success")
+	s.Race, s.Offline = races.LastMoment.Name, false
+	require.Equal(t, verdict.Broken, concludeWithoutRules(s).Last().Verdict)
 }

@@ -24,7 +24,7 @@ func (f Finding) Remark() string {
 	}
 	if f.inLastMoment() {
 		return i18n.Text("B tried half a millisecond before the lease expired, although the timeline rounds that time. " +
-			"PTTL is 0 then, but the key still exists, so a lock must not take 0 to mean \"acquired\" or \"free\".")
+			"PTTL is 0 then, but the key still exists, so a lock must not take 0 to mean \"acquired\", \"free\" or \"no TTL\".")
 	}
 	if f.acceptsErrorReply() {
 		return i18n.Text("The lock reported success although Redis had replied with an error, as a replica or a full server does. " +
