@@ -23,6 +23,7 @@ import (
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/console"
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/schedule"
 	"redislocklab/simulations/judge"
@@ -117,7 +118,7 @@ func (g *Game) Play() End {
 
 // canClear reports whether the output is a terminal that accepts control sequences.
 func (g *Game) canClear() bool {
-	return g.Terminal && os.Getenv("TERM") != "dumb" && os.Getenv("NO_COLOR") == ""
+	return g.Terminal && console.AcceptsEscapeCodes() && os.Getenv("NO_COLOR") == ""
 }
 
 // prepare creates the reader of the input, and the caches.

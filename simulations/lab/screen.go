@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/foreign"
+	"redislocklab/simulations/internal/console"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/terminal"
@@ -60,7 +61,7 @@ func (c progressCleaner) Write(text []byte) (int, error) {
 }
 
 // acceptsEscapeCodes reports whether out is a terminal that can move its cursor and erase text.
-func acceptsEscapeCodes(out io.Writer) bool { return isTerminal(out) && os.Getenv("TERM") != "dumb" }
+func acceptsEscapeCodes(out io.Writer) bool { return isTerminal(out) && console.AcceptsEscapeCodes() }
 
 const (
 	clearLine = "\r\x1b[K"

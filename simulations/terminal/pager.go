@@ -8,12 +8,12 @@ import (
 	"bufio"
 	"fmt"
 	"io"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/console"
 )
 
 // Pager passes text on to a terminal and pauses when the screen is full. After q, it discards the rest.
@@ -106,7 +106,7 @@ func (p *Pager) Confirm(prompt, want string) {
 	fmt.Fprint(p.Out, prompt)
 	answer, err := p.In.ReadString('\n')
 	p.ended = err != nil || !strings.EqualFold(strings.TrimSpace(answer), want)
-	if err == nil && os.Getenv("TERM") != "dumb" {
+	if err == nil && console.AcceptsEscapeCodes() {
 		fmt.Fprint(p.Out, "\x1b[A\r\x1b[K") // replaces the prompt, which Enter has left
 	}
 	p.Lines = 0
