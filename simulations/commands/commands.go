@@ -19,6 +19,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/powershell"
 )
 
 // Command is one command of the lab, or a target of make that needs no lab.
@@ -177,16 +178,22 @@ func quoteFor(caller, value string) string {
 	if plain.MatchString(value) {
 		return value
 	}
-	value = strings.ReplaceAll(value, "'", `'\''`)
 	if caller == "make" {
 		value = strings.ReplaceAll(value, "$", "$$")
 	}
-	return "'" + value + "'"
+	if powershell.InUse {
+		return powershell.Quote(value)
+	}
+	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
 }
 
 // Fold returns a make command after a label, such as "Again: ". If the line would take more than columns, the last
-// variables are on lines of their own. The command can be copied as a whole.
+// variables are on lines of their own. The command can be copied as a whole. On Windows it stays on one line, because
+// PowerShell doesn't continue a line after a backslash.
 func Fold(columns int, label, command string) string {
+	if powershell.InUse {
+		return label + command
+	}
 	text, line, parts := "", label, variables(command)
 	for i, part := range parts {
 		end := ` \`
@@ -227,8 +234,15 @@ func CallWith(program string) { caller = program }
 // CallerVariable is the environment variable with the program of CallWith, for child processes. The Makefile sets it.
 const CallerVariable = "LAB_PROGRAM"
 
-// ForCaller replaces make by the caller in the commands of a document. It leaves those that only make has.
+// ForCaller replaces make by the caller in the commands of a document. It leaves those that only make has. On Windows, it
+// also rewrites a go command that begins with a variable.
 func ForCaller(document string) string {
+	if powershell.InUse {
+		document = goWithVariable.ReplaceAllStringFunc(document, func(found string) string {
+			parts := goWithVariable.FindStringSubmatch(found)
+			return parts[1] + powershell.WithVariable(parts[2], parts[3], parts[4])
+		})
+	}
 	if caller == "make" {
 		return document
 	}
@@ -241,4 +255,7 @@ func ForCaller(document string) string {
 	})
 }
 
-var makeCommand = regexp.MustCompile("(?m)(`|^ *|: +)make ([a-z-]+)")
+var (
+	makeCommand    = regexp.MustCompile("(?m)(`|^ *|: +)make ([a-z-]+)")
+	goWithVariable = regexp.MustCompile(`(?m)^( *)([A-Z_]+)=(\w+) (go .*\S)`)
+)

@@ -11,6 +11,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/powershell"
 )
 
 func TestHelpFitsTheScreen(t *testing.T) {
@@ -98,7 +99,28 @@ func TestEveryVariableIsExplained(t *testing.T) {
 	}
 }
 
+// usePowerShell chooses the shell for which commands are printed, until the test ends.
+func usePowerShell(t *testing.T, inUse bool) {
+	before := powershell.InUse
+	t.Cleanup(func() { powershell.InUse = before })
+	powershell.InUse = inUse
+}
+
+func TestCommandsForPowerShell(t *testing.T) {
+	const lesson = "Type:\n\n    EXPECT=safe go test ./simulations\n"
+	usePowerShell(t, false)
+	require.Equal(t, `make judge LOCK='Ann'\''s lock'`, Make("judge", "Ann's lock"))
+	require.Equal(t, lesson, ForCaller(lesson))
+
+	usePowerShell(t, true)
+	require.Equal(t, `make judge LOCK='Ann''s lock'`, Make("judge", "Ann's lock"))
+	require.Equal(t, `make judge PROGRAM='"C:\My Code\a.exe"'`, Make("judge", Program(`"C:\My Code\a.exe"`)))
+	require.Equal(t, "Type:\n\n    $env:EXPECT='safe'; go test ./simulations; $env:EXPECT=''\n", ForCaller(lesson))
+	require.Equal(t, "Again: make replay STAGE=2 SCHEDULE=AB", Fold(30, "Again: ", "make replay STAGE=2 SCHEDULE=AB"))
+}
+
 func TestFold(t *testing.T) {
+	usePowerShell(t, false)
 	require.Equal(t, "Again: make replay STAGE=2", Fold(26, "Again: ", "make replay STAGE=2"))
 	require.Equal(t, "Again: make replay STAGE=2 \\\n    SCHEDULE=AB", Fold(30, "Again: ", "make replay STAGE=2 SCHEDULE=AB"))
 	require.Equal(t, "make judge \\\n    LOCK='a B=c'", Fold(13, "", "make judge LOCK='a B=c'"), "a quoted value stays whole")

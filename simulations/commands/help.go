@@ -15,7 +15,7 @@ func Usage(program string) string {
 	examples := help(table, i18n.Lookup, func(c Command, args []string) string { return c.programLine(program, args) })
 	text := i18n.Sprintf("usage: %s COMMAND [ARGUMENT]...", program) + "\n\n" + strings.Join(examples, "\n") + "\n"
 	for _, paragraph := range []string{i18n.Text(allArguments), i18n.Text(exitStatus)} {
-		text += "\n" + drawing.Fill(80, paragraph)
+		text += "\n" + drawing.Fill(80, strings.ReplaceAll(paragraph, "locklab", program))
 	}
 	return strings.TrimSpace(text)
 }
@@ -55,7 +55,7 @@ func help(table []Command, language func(string) string, commandLine func(Comman
 			if c.Group != group {
 				heading, group = language(c.Group), c.Group
 			}
-			lines = append(lines, drawing.Pad(groupWidth, heading)+drawing.Pad(commandWidth, command)+language(example.Help))
+			lines = append(lines, drawing.Pad(groupWidth, heading)+drawing.Pad(commandWidth, command+" ")+language(example.Help))
 		}
 	}
 	return lines

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/powershell"
 )
 
 // adapters has the files that users copy, and the runner. All are embedded, so that a vendor folder has them too.
@@ -74,8 +75,11 @@ func (env *buildEnv) withRunner(ctx context.Context, adapter string) (files []st
 	neighbours, err := env.goCommand(ctx, "list", "-e", "-find",
 		`-f={{if eq .Name "main"}}{{join .GoFiles "/"}}/{{join .CgoFiles "/"}}{{end}}`, ".")
 	if refusal := new(Refusal); errors.As(err, &refusal) && missingModule.MatchString(refusal.Compiler) {
-		return nil, refuse(noModule, i18n.Sprintf("a program in Go needs a go.mod; in %s, run `%s`",
-			env.Relative(env.Folder), "go mod init NAME && go mod tidy"))
+		command := "go mod init NAME && go mod tidy"
+		if powershell.InUse {
+			command = "go mod init NAME; go mod tidy" // && needs PowerShell 7
+		}
+		return nil, refuse(noModule, i18n.Sprintf("a program in Go needs a go.mod; in %s, run `%s`", env.Relative(env.Folder), command))
 	} else if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/powershell"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/userlock"
@@ -100,6 +101,9 @@ func (l *Lab) editedFile(e workshop.Exercise) string { return l.path(e.Folder + 
 func CheckSolution(t *testing.T) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
+	if powershell.InUse {
+		commands.CallWith("./lab.exe") // the manual's replacement for make
+	}
 	l := &Lab{T: t, Out: os.Stdout} // go test shows the log of a skipped test only with -v
 	e, err := l.exerciseHere()
 	if err != nil {

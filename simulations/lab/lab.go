@@ -124,12 +124,12 @@ func (l *Lab) Run(args []string, colours markdown.Colours) error {
 	defer func(out io.Writer) { l.Out = out }(l.Out) // prepareScreen replaces it
 	if len(args) == 0 || args[0] == "help" || args[0] == "help-more" {
 		l.prepareScreen(commands.Command{})
-		_, err := fmt.Fprintln(l.Out, commands.Usage("locklab"))
+		_, err := fmt.Fprintln(l.Out, usage())
 		return err
 	}
 	command, values, err := commands.Parse(args)
 	if err != nil {
-		return fmt.Errorf("%s\n\n%w", commands.Usage("locklab"), err)
+		return fmt.Errorf("%s\n\n%w", usage(), err)
 	}
 	if err := l.findSource(command.Source); err != nil {
 		return err

@@ -16,6 +16,7 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/powershell"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/workshop"
@@ -225,8 +226,12 @@ func (l *Lab) wrongFile(e workshop.Exercise) string {
 	changed, _ := exec.Command("git", args...).Output()
 	for _, file := range strings.Fields(string(changed)) {
 		if l.savedAt(file).After(l.savedAt(e.Folder + "/" + e.File())) {
+			argument := l.path(file)
+			if powershell.InUse {
+				argument = powershell.Quote(argument)
+			}
 			return i18n.Sprintf("You edited `%s`, which is not the exercise's file. Move your change to `%s`, and then undo the edit: `%s`",
-				l.path(file), l.editedFile(e), "git restore "+l.path(file))
+				l.path(file), l.editedFile(e), "git restore "+argument)
 		}
 	}
 	return ""

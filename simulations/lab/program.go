@@ -17,6 +17,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/makeargs"
+	"redislocklab/simulations/internal/powershell"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 )
@@ -129,8 +130,19 @@ func programName(started string) string {
 			started = "./" + name
 		}
 	}
+	if powershell.InUse {
+		return powershell.Program(started)
+	}
 	if strings.Contains(started, " ") {
 		return `"` + started + `"`
 	}
 	return started
+}
+
+// usage returns the program's help. On Windows, where the manual builds lab.exe, it names the program as it was started.
+func usage() string {
+	if name := os.Getenv(commands.CallerVariable); powershell.InUse && name != "" && name != "make" {
+		return commands.Usage(name)
+	}
+	return commands.Usage("locklab")
 }

@@ -3,6 +3,7 @@ package lab
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -10,23 +11,58 @@ import (
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/powershell"
 	"redislocklab/simulations/sourcecode"
 )
+
+// usePowerShell chooses the shell for which commands are printed, until the test ends.
+func usePowerShell(t *testing.T, inUse bool) {
+	before := powershell.InUse
+	t.Cleanup(func() { powershell.InUse = before })
+	powershell.InUse = inUse
+}
 
 func TestProgramName(t *testing.T) {
 	folder := t.TempDir()
 	t.Chdir(folder)
 	installed := filepath.Join(t.TempDir(), "locklab")
+	if runtime.GOOS == "windows" {
+		installed += ".exe"
+	}
 	require.NoError(t, os.WriteFile(installed, nil, 0o755))
 	t.Setenv("PATH", filepath.Dir(installed))
 	for started, want := range map[string]string{
 		"locklab": "locklab", "./lab.exe": "./lab.exe", ".build/lab": ".build/lab",
-		installed: "locklab", filepath.Join(folder, "lab.exe"): "./lab.exe", "/my tools/lab": `"/my tools/lab"`,
+		installed: "locklab", filepath.Join(folder, "lab.exe"): "./lab.exe",
 		"/tmp/go-build123/b001/exe/locklab":                      "go run redislocklab/simulations/locklab",
 		"/cache/bd/" + strings.Repeat("bd7f", 16) + "-d/locklab": "go run redislocklab/simulations/locklab",
 	} {
 		require.Equal(t, want, programName(started))
 	}
+}
+
+func TestProgramNameIsQuoted(t *testing.T) {
+	usePowerShell(t, false)
+	require.Equal(t, `"/my tools/lab"`, programName("/my tools/lab"))
+	usePowerShell(t, true)
+	require.Equal(t, `& 'C:\my tools\lab.exe'`, programName(`C:\my tools\lab.exe`))
+}
+
+func TestHelpNamesTheProgramOnWindows(t *testing.T) {
+	t.Setenv(commands.CallerVariable, "./lab.exe")
+	usePowerShell(t, false)
+	require.Contains(t, usage(), " locklab next ")
+	usePowerShell(t, true)
+	require.Contains(t, usage(), " ./lab.exe next ")
+	require.NotContains(t, usage(), "locklab")
+}
+
+func TestGitCommandsForPowerShell(t *testing.T) {
+	usePowerShell(t, true)
+	lab := Lab{Dir: t.TempDir()}
+	lab.Root = filepath.Join(lab.Dir, "Ann's $lab")
+	require.NoError(t, os.MkdirAll(filepath.Join(lab.Root, ".git"), 0o755))
+	require.Contains(t, lab.howToRestore("stage3_lua"), "git checkout HEAD -- 'Ann''s $lab/stage3_lua' ")
 }
 
 // Files in the module cache never change.

@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/powershell"
 	"redislocklab/simulations/internal/waiters"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
@@ -103,7 +105,11 @@ func (l *Lab) howToRestore(folders ...string) string {
 	for _, folder := range folders {
 		path := l.path(folder)
 		paths = append(paths, path)
-		commands += fmt.Sprintf("git checkout HEAD -- %q \":^*/exercise*\"\n", path)
+		argument := strconv.Quote(path)
+		if powershell.InUse {
+			argument = powershell.Quote(path)
+		}
+		commands += fmt.Sprintf("git checkout HEAD -- %s \":^*/exercise*\"\n", argument)
 	}
 	if _, err := os.Stat(filepath.Join(l.Root, ".git")); err != nil {
 		return i18n.Sprintf(restoreByCopying, strings.Join(paths, ", ")) + "\n"

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"regexp"
-	"runtime"
 	"runtime/debug"
 	"slices"
 	"strconv"
@@ -17,6 +16,7 @@ import (
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/meaning"
+	"redislocklab/simulations/internal/powershell"
 	"redislocklab/simulations/internal/schedule"
 )
 
@@ -207,8 +207,8 @@ func (c call) replayCommand(schedule string) string {
 	if build, ok := debug.ReadBuildInfo(); ok && build.Path != "" && !strings.HasPrefix(build.Path, "command-line-arguments") {
 		command += " " + strings.TrimSuffix(build.Path, ".test")
 	}
-	if runtime.GOOS == "windows" {
-		return fmt.Sprintf("$env:%s='%s'; %s; $env:%[1]s=''", scheduleVariable, schedule, command)
+	if powershell.InUse {
+		return powershell.WithVariable(scheduleVariable, schedule, command)
 	}
 	return fmt.Sprintf("%s=%s %s", scheduleVariable, schedule, command)
 }
