@@ -1,25 +1,12 @@
-//go:build !unix
+//go:build !unix && !windows
 
 package external
 
 import (
+	"errors"
 	"io"
-	"os"
 	"os/exec"
 )
 
-// start starts a command with a shell. Close ends it.
-func start(c *exec.Cmd, command string) (io.Closer, error) {
-	shell := exec.Command("cmd", "/C", command)
-	c.Path, c.Args = shell.Path, shell.Args
-	return killer{c}, c.Start()
-}
-
-type killer struct{ *exec.Cmd }
-
-func (k killer) Close() error {
-	if k.Process == nil {
-		return os.ErrProcessDone
-	}
-	return k.Process.Kill()
-}
+// start fails, because this system has no shell.
+func start(*exec.Cmd, string) (io.Closer, error) { return nil, errors.ErrUnsupported }

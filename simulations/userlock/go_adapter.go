@@ -41,7 +41,7 @@ func (p *executable) buildAdapter(ctx context.Context, file string) (command str
 	source.Folder = filepath.Dir(file)
 	path, err := source.BuildAdapter(ctx, filepath.Base(file), p.temp)
 	if runtime.GOOS == "windows" {
-		return path, err
+		return `"` + path + `"`, err
 	}
 	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'", err
 }
