@@ -2,6 +2,7 @@ package lab
 
 import (
 	"os"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -27,19 +28,23 @@ func TestPlayExitStatus(t *testing.T) {
 
 // make would print an error message after a game that a person has typed and not won.
 func TestTypedGameIsNoErrorOfMake(t *testing.T) {
+	keyboard := "/dev/ptmx"
+	if runtime.GOOS == "windows" {
+		keyboard = "CONIN$"
+	}
 	for _, c := range []struct {
 		input, moves string
 		fromMake     bool
 		want         error
 	}{
-		{"/dev/ptmx", "", true, nil},
-		{"/dev/ptmx", "", false, exitStatus(game.Left)},
-		{"/dev/ptmx", "aaa", true, exitStatus(game.Left)},
 		{os.DevNull, "", true, exitStatus(game.Left)},
+		{keyboard, "", true, nil},
+		{keyboard, "", false, exitStatus(game.Left)},
+		{keyboard, "aaa", true, exitStatus(game.Left)},
 	} {
-		input, err := os.Open(c.input)
+		input, err := os.OpenFile(c.input, os.O_RDWR, 0)
 		if err != nil {
-			t.Skip(err)
+			t.Skip("there is no terminal here: ", err)
 		}
 		lab := newLab(t)
 		lab.In, lab.fromMake = input, c.fromMake

@@ -69,13 +69,20 @@ func TestRelative(t *testing.T) {
 	shop, link := filepath.Join(folder, "projects", "shop"), filepath.Join(folder, "link")
 	file := filepath.Join(shop, "lock", "lock.go")
 	require.NoError(t, os.MkdirAll(shop, 0o755))
-	if err := os.Symlink(shop, link); err != nil {
-		t.Skip(err) // Windows may forbid it
-	}
-	for _, dir := range []string{shop, link} {
+	check := func(t *testing.T, dir string) {
 		require.Equal(t, "lock/lock.go", Relative(dir, file))
-		require.Equal(t, "lock/lock.go", Relative(dir, filepath.Join(link, "lock", "lock.go")))
 		require.Equal(t, "..", Relative(dir, filepath.Dir(shop)))
 		require.Equal(t, "/", filepath.ToSlash(Relative(dir, string(filepath.Separator))))
 	}
+	check(t, shop)
+	t.Run("through a link", func(t *testing.T) {
+		_ = os.Symlink(shop, link)
+		if _, err := os.Readlink(link); err != nil {
+			t.Skip("this user can't create symbolic links: ", err)
+		}
+		check(t, link)
+		for _, dir := range []string{shop, link} {
+			require.Equal(t, "lock/lock.go", Relative(dir, filepath.Join(link, "lock", "lock.go")))
+		}
+	})
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -41,7 +42,11 @@ func TestMain(m *testing.M) {
 func programWith(t *testing.T, behaviour string) Lock {
 	path, err := os.Executable()
 	require.NoError(t, err)
-	return Lock{Program: "PROGRAM_BEHAVIOUR='" + behaviour + "' " + path, Bounds: explorer.Bounds{Faults: 1}}
+	command := "PROGRAM_BEHAVIOUR='" + behaviour + "' " + path
+	if runtime.GOOS == "windows" {
+		command = `set "PROGRAM_BEHAVIOUR=` + behaviour + `" && "` + path + `"`
+	}
+	return Lock{Program: command, Bounds: explorer.Bounds{Faults: 1}}
 }
 
 func TestProgramIsJudgedLikeGo(t *testing.T) {
@@ -225,5 +230,7 @@ func TestProgramThatCannotBeJudged(t *testing.T) {
 	lock := Lock{Program: "no-such-program --now", Dir: t.TempDir()}
 	judged, err := lock.Run(t.Context(), root, nil)
 	require.NoError(t, err)
-	require.Contains(t, judged.Conclude(lock).Reason, "not found")
+	reason := judged.Conclude(lock).Reason
+	require.Contains(t, reason, "the program has ended")
+	require.Contains(t, reason, "no-such-program") // in the shell's own words
 }
