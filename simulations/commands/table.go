@@ -182,8 +182,8 @@ var table = []Command{
 		Group: tests, Target: "check",
 		Examples: []Example{{
 			Help: i18n.Mark("run all tests and checks: minutes"),
-			WithoutMake: i18n.Mark("the tests: `go test -tags long -p 1 -timeout 40m ./...`, also in `simulations/peers` and " +
-				"`simulations/shop/postgres`; `.ci/maintainers.mk` has the commands of the checks"),
+			WithoutMake: i18n.Mark("(not on Windows) the tests: `go test -tags long -p 1 -timeout 40m ./...`, also in " +
+				"`simulations/peers` and `simulations/shop/postgres`; `.ci/maintainers.mk` has the commands of the checks"),
 		}},
 	}, {
 		Group: tests, Name: "exercises-check", Endless: true,
