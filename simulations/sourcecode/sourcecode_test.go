@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -49,7 +50,7 @@ func TestFindAfterTrimpath(t *testing.T) {
 	repository, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	shop := module(t, t.TempDir(), "module example.com/shop\n\ngo "+runtime.Version()[2:]+"\n\n"+
-		"require redislocklab v0.0.0\n\nreplace redislocklab => "+filepath.ToSlash(repository)+"\n")
+		"require redislocklab v0.0.0\n\nreplace redislocklab => "+strconv.Quote(repository)+"\n")
 	for _, recorded := range []string{"redislocklab", "redislocklab@v0.0.0", "git.example.com/Team/lab@v1.0.0"} {
 		root, err := builtFrom(recorded+here, shop)
 		require.NoError(t, err)
