@@ -235,12 +235,12 @@ func CallWith(program string) { caller = program }
 const CallerVariable = "LAB_PROGRAM"
 
 // ForCaller replaces make by the caller in the commands of a document. It leaves those that only make has. On Windows, it
-// also rewrites a go command that begins with a variable.
+// also rewrites an indented go command that begins with a variable.
 func ForCaller(document string) string {
 	if powershell.InUse {
 		document = goWithVariable.ReplaceAllStringFunc(document, func(found string) string {
 			parts := goWithVariable.FindStringSubmatch(found)
-			return parts[1] + powershell.WithVariable(parts[2], parts[3], parts[4])
+			return "    `" + powershell.WithVariable(parts[1], parts[2], parts[3]) + "`" // inline code is never wrapped
 		})
 	}
 	if caller == "make" {
@@ -257,5 +257,5 @@ func ForCaller(document string) string {
 
 var (
 	makeCommand    = regexp.MustCompile("(?m)(`|^ *|: +)make ([a-z-]+)")
-	goWithVariable = regexp.MustCompile(`(?m)^( *)([A-Z_]+)=(\w+) (go .*\S)`)
+	goWithVariable = regexp.MustCompile(`(?m)^    ([A-Z_]+)=(\w+) (go .*\S)`)
 )

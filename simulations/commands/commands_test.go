@@ -115,7 +115,7 @@ func TestCommandsForPowerShell(t *testing.T) {
 	usePowerShell(t, true)
 	require.Equal(t, `make judge LOCK='Ann''s lock'`, Make("judge", "Ann's lock"))
 	require.Equal(t, `make judge PROGRAM='"C:\My Code\a.exe"'`, Make("judge", Program(`"C:\My Code\a.exe"`)))
-	require.Equal(t, "Type:\n\n    $env:EXPECT='safe'; go test ./simulations; $env:EXPECT=''\n", ForCaller(lesson))
+	require.Equal(t, "Type:\n\n    `$env:EXPECT='safe'; go test ./simulations; $env:EXPECT=''`\n", ForCaller(lesson))
 	require.Equal(t, "Again: make replay STAGE=2 SCHEDULE=AB", Fold(30, "Again: ", "make replay STAGE=2 SCHEDULE=AB"))
 }
 

@@ -247,3 +247,12 @@ func TestLesson4ShowsTheRunOfItsExercise(t *testing.T) {
 	starter := lab.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)
 	require.Contains(t, strings.Join(strings.Fields(starter), " "), strings.Join(strings.Fields(timeline), " "))
 }
+
+func TestLessonSetsAVariableForPowerShell(t *testing.T) {
+	usePowerShell(t, true)
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		for _, stage := range []string{"2", "3"} {
+			require.Regexp(t, `(?m)^\$env:EXPECT='safe'; go test .*; \$env:EXPECT=''$`, lab.showLesson(stage, "more"))
+		}
+	})
+}
