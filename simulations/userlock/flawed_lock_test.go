@@ -29,6 +29,7 @@ type flawedLock struct {
 	token string
 	stop  func() // nil: it does not hold the lock
 	held  context.Context
+	given context.Context // to the acquisition
 	uses  int
 }
 
@@ -92,7 +93,7 @@ func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool
 	if l.has("token of the process") {
 		token = l.flawedProcess.token
 	}
-	began := time.Now()
+	began, given := time.Now(), ctx
 	if acquired, err := l.set(ctx, token, ttl); !acquired {
 		return false, err
 	}
@@ -115,9 +116,9 @@ func (l *flawedLock) acquire(ctx context.Context, ttl time.Duration, renews bool
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.held = held
+	l.held, l.given = held, given
 	if l.token, l.stop, l.uses = token, stop, l.uses+1; renews && !(l.has("renews only once") && l.uses > 1) {
-		go l.watch(held, token, ttl)
+		go l.watch(held, given, token, ttl)
 	}
 	return true, nil
 }
@@ -146,6 +147,14 @@ func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (
 		const script = "if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 0 end return redis.call('PTTL', KEYS[1])"
 		left, err := l.client.Eval(ctx, script, []string{l.key}, token, ttl.Milliseconds()).Int()
 		return err == nil && left == 0, err
+	case l.has("takes over in the last second"), l.has("deletes in the last second"):
+		const script = "if redis.call('PTTL', KEYS[1]) < 1000 then redis.call('DEL', KEYS[1]) end "
+		if l.has("deletes in the last second") {
+			l.client.Eval(ctx, script, []string{l.key})
+			break
+		}
+		const set = "return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) and 1 or 0"
+		return l.client.Eval(ctx, script+set, []string{l.key}, token, ttl.Milliseconds()).Bool()
 	case l.has("takes 0 for no TTL"):
 		const script = "if redis.call('PTTL', KEYS[1]) <= 0 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end"
 		l.client.Eval(ctx, script, []string{l.key}, ttl.Milliseconds())
@@ -167,7 +176,7 @@ func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (
 	return l.client.SetNX(ctx, l.key, token, ttl).Result()
 }
 
-func (l *flawedLock) watch(held context.Context, token string, ttl time.Duration) {
+func (l *flawedLock) watch(held, given context.Context, token string, ttl time.Duration) {
 	if l.has("revives") {
 		later, stop := context.WithCancel(context.Background())
 		defer stop()
@@ -184,7 +193,9 @@ func (l *flawedLock) watch(held context.Context, token string, ttl time.Duration
 			return
 		case <-time.After(interval):
 		}
-		if !l.renew(held, token, ttl) {
+		if l.has("retries with the stored context") {
+			l.renew(given, token, ttl)
+		} else if !l.renew(held, token, ttl) {
 			return
 		}
 	}
@@ -215,7 +226,7 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 		return ctx.Err()
 	}
 	l.mu.Lock()
-	token, stop := l.token, l.stop
+	token, stop, given := l.token, l.stop, l.given
 	l.stop = nil
 	l.mu.Unlock()
 	if stop == nil {
@@ -234,6 +245,16 @@ func (l *flawedLock) Unlock(ctx context.Context) error {
 	}
 	if l.has("keeps the key") {
 		return nil
+	}
+	if l.has("checks the stored context") && given.Err() != nil {
+		return given.Err()
+	}
+	if l.has("releases with the stored context") {
+		err := l.client.Eval(given, releaseScript, []string{l.key}, token).Err()
+		if l.has("ignores the error") {
+			return nil
+		}
+		return err
 	}
 	if l.has("wrong script") {
 		err := l.client.Eval(ctx, "return redis.call('HGET', KEYS[1], 'owner')", []string{l.key}).Err()

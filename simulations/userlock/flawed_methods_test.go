@@ -23,7 +23,16 @@ func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
 		if l.has("ten tries") && tries > 10 {
 			return errors.New("busy")
 		}
-		if acquired, err := l.acquire(ctx, ttl, renews); acquired || err != nil {
+		attempt := ctx
+		if l.has("detaches the context") {
+			attempt = context.WithoutCancel(ctx)
+		}
+		if acquired, err := l.acquire(attempt, ttl, renews); acquired || err != nil {
+			if l.has("forgets the token after a wait") {
+				l.mu.Lock()
+				defer l.mu.Unlock()
+				l.token = ""
+			}
 			return err
 		}
 		select {

@@ -57,3 +57,17 @@ func TestLastMomentIsReplayedInTheSimulation(t *testing.T) {
 	s.Race, s.Offline = races.LastMoment.Name, false
 	require.Equal(t, verdict.Broken, concludeWithoutRules(s).Last().Verdict)
 }
+
+// Such a lock stores its deadline, and its key lasts longer only to clean up.
+func TestLastMomentAllowsATakeoverAfterTheRequestedLease(t *testing.T) {
+	for _, takeover := range []string{"takes over in the last second", "deletes in the last second"} {
+		for lease, want := range map[string]verdict.Verdict{
+			"margin": verdict.Holds, "twice": verdict.Holds, "3s": verdict.Holds, "5m": verdict.Holds,
+			"": verdict.Broken, "up": verdict.Broken, "half": verdict.Broken,
+		} {
+			found := lastMomentOf(t, lease+"; "+takeover)
+			require.Equal(t, want, found.Verdict, "%s; %s\n%s", lease, takeover, found.Run)
+		}
+	}
+	require.Equal(t, judge.OwnerOnly, lastMomentOf(t, "margin; takes 0 for no TTL").Invariant, "that is no takeover")
+}

@@ -57,3 +57,15 @@ func HitsLastMoment(events trace.Trace) bool {
 	}
 	return false
 }
+
+// takesOverAfterLease reports whether a run of LastMoment ends with the takeover of a key that has outlived the lease
+// that its holder asked for. That is correct in a lock that stores its deadline and uses the key's TTL only to clean up.
+// If the lock ignores the requested TTL, its deadline is unknown, so it gets the benefit of the doubt.
+func (s *Simulation) takesOverAfterLease(events trace.Trace) bool {
+	keyOutlivesLease := s.subject.LeaseOf(ttl) > ttl || s.traits.Constant
+	if !keyOutlivesLease || !HitsLastMoment(events) {
+		return false
+	}
+	conflict := events[len(events)-1].Conflict.Kind
+	return conflict == trace.KeyOverwritten || conflict == trace.KeyDeleted
+}
