@@ -118,7 +118,7 @@ func TestAFailureNamesItsSubjectInBothLanguages(t *testing.T) {
 		{"commands sent by", "命令数", func(rt *ruleTest) { rt.sendsNothing(new(Wire), -1, "") }},
 		{"commands of a waiter", "命令数；期望：最多 12", func(rt *ruleTest) { rt.isQuiet(13) }},
 		{"B is still waiting in Lock", "B 仍在 Lock 里等待", func(rt *ruleTest) {
-			rt.transcript.recordCall("B", "Lock")
+			rt.transcript.recordCall(call{"B", "Lock", "10s"})
 			rt.succeeds(0, nil, "Lock")
 		}},
 	} {

@@ -50,31 +50,34 @@ func (rt *ruleTest) lockOf(client redis.UniversalClient, name string) *process {
 
 // TryLock calls TryLock.
 func (p *process) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	p.transcript.recordCall(p.letter, "TryLock")
+	c := call{p.letter, "TryLock", ttl.String()}
+	p.transcript.recordCall(c)
 	taken, err := p.Locker.TryLock(ctx, ttl)
 	p.acquired.CompareAndSwap(false, taken)
-	p.transcript.recordResult(p.letter, "TryLock", err, strconv.FormatBool(taken))
+	p.transcript.recordResult(c, err, strconv.FormatBool(taken))
 	return taken, err
 }
 
 // Unlock calls Unlock.
 func (p *process) Unlock(ctx context.Context) (err error) {
-	p.transcript.recordCall(p.letter, "Unlock")
+	c := call{p.letter, "Unlock", ""}
+	p.transcript.recordCall(c)
 	if p.acquired.Load() {
 		err = p.Locker.Unlock(ctx)
 	} else {
 		err = frames.UnlockUnacquired(ctx, p.Locker)
 	}
-	p.transcript.recordResult(p.letter, "Unlock", err)
+	p.transcript.recordResult(c, err)
 	return err
 }
 
 // Lock calls Lock. Only the rules of waitingContract use it.
 func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
-	p.transcript.recordCall(p.letter, "Lock")
+	c := call{p.letter, "Lock", ttl.String()}
+	p.transcript.recordCall(c)
 	err := p.Locker.(locks.Waiter).Lock(ctx, ttl)
 	p.acquired.CompareAndSwap(false, err == nil)
-	p.transcript.recordResult(p.letter, "Lock", err)
+	p.transcript.recordResult(c, err)
 	return err
 }
 

@@ -43,7 +43,10 @@ type transcript struct {
 	latest  time.Duration // the time of the last line, or of the last call
 }
 
-type call struct{ process, method string }
+// call is a call of the lock. ttl is "" if the method takes none.
+type call struct{ process, method, ttl string }
+
+func (c call) String() string { return c.method + "(" + c.ttl + ")" }
 
 // line is a command with its reply, or the end of a call.
 type line struct {
@@ -95,7 +98,7 @@ func (t *transcript) withCalls() string {
 	defer t.mu.Unlock()
 	var running []line
 	for _, c := range t.running {
-		running = append(running, line{text: t.format(c.process, i18n.Sprintf("%s() has not returned", c.method))})
+		running = append(running, line{text: t.format(c.process, i18n.Sprintf("%s has not returned", c))})
 	}
 	return t.join(t.earlier, running)
 }
@@ -233,14 +236,14 @@ func describeReply(cmd redis.Cmder, err error) string {
 }
 
 // recordCall notes that a call has begun.
-func (t *transcript) recordCall(process, method string) {
+func (t *transcript) recordCall(c call) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.running, t.latest = append(t.running, call{process, method}), time.Since(t.start)
+	t.running, t.latest = append(t.running, c), time.Since(t.start)
 }
 
 // recordResult adds the end of a call, with the values that it returns.
-func (t *transcript) recordResult(process, method string, err error, values ...string) {
+func (t *transcript) recordResult(c call, err error, values ...string) {
 	if err == nil {
 		values = append(values, "nil")
 	} else {
@@ -249,10 +252,10 @@ func (t *transcript) recordResult(process, method string, err error, values ...s
 	returnsNil := err != nil && strings.Contains(err.Error(), redis.Nil.Error())
 	var syntax *strconv.NumError
 	parsesOK := errors.As(err, &syntax) && syntax.Num == "OK"
-	t.add(process, line{text: method + "() = " + strings.Join(values, ", "), endsCall: true, returnsNil: returnsNil, parsesOK: parsesOK})
+	t.add(c.process, line{text: c.String() + " = " + strings.Join(values, ", "), endsCall: true, returnsNil: returnsNil, parsesOK: parsesOK})
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if i := slices.Index(t.running, call{process, method}); i >= 0 {
+	if i := slices.Index(t.running, c); i >= 0 {
 		t.running = slices.Delete(t.running, i, i+1)
 	}
 }

@@ -50,7 +50,7 @@ func TestTranscriptFindsCommonMistakes(t *testing.T) {
 			client, lines := connect(), new(transcript)
 			lines.recordCommands("A", client)
 			client.Do(ctx, c.command...)
-			lines.recordResult("A", "Unlock", c.result)
+			lines.recordResult(call{"A", "Unlock", ""}, c.result)
 			require.Equal(t, c.want, lines.cause(), "%v", c.command)
 		})
 	}

@@ -270,6 +270,9 @@ func eventsOfTrace(run trace.Trace) []jsonEvent {
 // transcriptLine matches the time, the process and the text in a line of contract.Failure.Transcript.
 var transcriptLine = regexp.MustCompile(`(?m)^ *([\d.]+)s (\S*) +(.*)$`)
 
+// transcriptCall matches the method and the result in the text of such a line: "TryLock(800ms) = true, nil".
+var transcriptCall = regexp.MustCompile(`^(\w+)\(\S*\) = (.*)`)
+
 // eventsOfTranscript returns the commands of a rule with their replies, and its calls with their results.
 func eventsOfTranscript(transcript string) []jsonEvent {
 	events := []jsonEvent{}
@@ -277,8 +280,8 @@ func eventsOfTranscript(transcript string) []jsonEvent {
 		event := jsonEvent{Process: line[2]}
 		event.Seconds, _ = strconv.ParseFloat(line[1], 64) // the pattern has checked it
 		event.Action, event.Result, _ = strings.Cut(line[3], " -> ")
-		if method, result, isCall := strings.Cut(line[3], "() = "); isCall {
-			event.Action, event.Result = method+"()", result
+		if call := transcriptCall.FindStringSubmatch(line[3]); call != nil {
+			event.Action, event.Result = call[1]+"()", call[2] // without the TTL, because programs may compare the action
 		}
 		events = append(events, event)
 	}

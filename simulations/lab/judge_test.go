@@ -215,7 +215,7 @@ func TestEveryKindOfViolationHasARunInJSON(t *testing.T) {
 	run := func(schedule string) *verdict.Report {
 		return &verdict.Report{Schedule: schedule, Trace: trace.Trace{{Kind: trace.Entered, Actor: "A"}}}
 	}
-	const transcript = "     …\n    0s B    DEL name -> 1\n  0.5s B    TryLock() = true, nil\n"
+	const transcript = "     …\n    0s B    DEL name -> 1\n  0.5s B    TryLock(10s) = true, nil\n"
 	lock := userlock.Lock{Folder: "mine"}
 	for name, f := range map[string]userlock.Finding{
 		"a race":         {Race: "gc-pause", Invariant: judge.OwnerOnly, Run: run("")},

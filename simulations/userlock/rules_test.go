@@ -46,8 +46,8 @@ func TestRuleThatTheLockEndsHasItsCalls(t *testing.T) {
 		})
 		problem := problemOf(t, ruleNamed(subject, "acquire, release and acquire again"), subject)
 		require.Equal(t, want, problem.Cause)
-		calls := regexp.MustCompile(`\w+\(\)( =)?`).FindAllString(problem.Calls, -1)
-		require.Equal(t, []string{"TryLock() =", "Unlock() =", "TryLock() =", "Unlock()"}, calls, problem.Calls)
+		calls := regexp.MustCompile(`\w+\(\w*\)( =)?`).FindAllString(problem.Calls, -1)
+		require.Equal(t, []string{"TryLock(10s) =", "Unlock() =", "TryLock(10s) =", "Unlock()"}, calls, problem.Calls)
 	}
 }
 
@@ -63,7 +63,7 @@ func TestEveryRuleRecordsItsCalls(t *testing.T) {
 		return panicsAtOnce{simulations.Stages()[4].New(client, name).(locks.LossNotifier)}
 	}}
 	for _, rule := range slices.Concat(contract.Rules(subject), contract.ExerciseRules(subject), contract.HandoffRules(), contract.RenewalRules()) {
-		require.Regexp(t, `ock\(\)`, problemOf(t, rule, subject).Calls, rule.Name)
+		require.Regexp(t, `Lock\(\S+\)|Unlock\(\)`, problemOf(t, rule, subject).Calls, rule.Name)
 	}
 }
 

@@ -6,6 +6,15 @@ const deleteIfOurs = `l.client.Eval(ctx, "if redis.call('GET', KEYS[1]) == ARGV[
 // released starters.
 var beginners = []answer{
 	{
+		exercise: 1, name: "a TTL in whole seconds", breaks: "the contract", transcript: "A    TryLock(800ms) = false",
+		edits: []edit{{setnxAndExpire, `err := l.client.Do(ctx, "SET", key(l.name), "held", "NX", "EX", int(ttl.Seconds())).Err()
+	if err == redis.Nil {
+		return false, nil
+	}
+	return err == nil, err
+`}},
+	},
+	{
 		exercise: 1, name: "a Duration as PX", breaks: "the contract", advice: "nanoseconds",
 		transcript: "A    SET lock:{stock} held NX PX 5000000000 (time.Duration) -> OK\n",
 		edits: []edit{{setnxAndExpire, `err := l.client.Do(ctx, "SET", key(l.name), "held", "NX", "PX", ttl).Err()

@@ -126,7 +126,7 @@ var lockMistakes = []answer{
 	}},
 	{
 		exercise: 4, name: "a goroutine that lasts as long as ctx", breaks: "the contract", rule: "No goroutine",
-		crash: "leaves a goroutine behind", transcript: "Lock() = nil", edits: []edit{waitsForContext},
+		crash: "leaves a goroutine behind", transcript: "Lock(10s) = nil", edits: []edit{waitsForContext},
 	},
 	{
 		exercise: 5, name: "a goroutine that lasts as long as ctx", breaks: "the rest of the contract", rule: "No goroutine",
@@ -156,7 +156,7 @@ func givesUpAfter(failures, afterSuccess string) []edit {
 // nilWithoutLock returns an answer whose Lock drops the error that the code returns, unless its context is done.
 func nilWithoutLock(exercise int, call, code string) answer {
 	return answer{
-		exercise: exercise, name: "nil if " + call + " fails", breaks: "the contract", rule: "returns nil only if", transcript: "Lock() = nil",
+		exercise: exercise, name: "nil if " + call + " fails", breaks: "the contract", rule: "returns nil only if", transcript: "Lock(10s) = nil",
 		edits: []edit{{code, strings.Replace(code, "return err", "return ctx.Err()", 1)}},
 	}
 }

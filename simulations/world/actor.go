@@ -110,7 +110,7 @@ func (w *World) Calls() (lines string) {
 		var calls []string
 		for _, call := range w.calls[a] {
 			if call.result == "" {
-				calls = append(calls, i18n.Sprintf("%s() has not returned", call.method))
+				calls = append(calls, i18n.Sprintf("%s has not returned", call.method+"()"))
 			} else {
 				calls = append(calls, call.method+"() = "+call.result)
 			}
