@@ -146,6 +146,8 @@ func TestAssumptionsAboutTheWatchdog(t *testing.T) {
 		"watchdog":                     nil,
 		"watchdog; keeps the context":  {keepContext},
 		"waits; watchdog after a wait": {useLock},
+
+		"watchdog; retries with the stored context": {keepContext},
 	} {
 		c := concludeWithoutRules(sessionFor(t, lock))
 		for _, words := range []string{useLock, keepContext} {

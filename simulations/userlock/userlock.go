@@ -6,7 +6,8 @@
 //
 // In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
 // explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.
-// handler_steps.go judges an exercise of the ticket shop instead. The comment of Lock.Run lists what is tried more than once.
+// clarify.go corrects findings that would hide their cause. handler_steps.go judges an exercise of the ticket shop instead.
+// The comment of Lock.Run lists what is tried more than once.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 //
@@ -58,7 +59,8 @@
 //     failed renewal.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //   - Only TryLock is called in a lease's last millisecond, when PTTL is 0. That race is skipped in real time, and if the
-//     lock sleeps before its first command or has a lease that is far from its TTL.
+//     lock sleeps before its first command or has a lease that is far from its TTL. If the key lasts longer than the
+//     TTL or ignores it, taking that key over is allowed, because the lock may store an earlier deadline.
 //   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.

@@ -24,6 +24,7 @@ func (c Cause) IsPanic() bool { return c == Panic || c == PanicUnacquired }
 const (
 	CannotAcquire     Cause = "cannot-acquire"
 	DoesNotRelease    Cause = "does-not-release"
+	NeedsWaitContext  Cause = "needs-wait-context" // Unlock releases the lock only if Lock's context is still active
 	UnlockHangs       Cause = "unlock-hangs"
 	SendsAfterRelease Cause = "sends-after-release"
 )

@@ -1,0 +1,59 @@
+package userlock
+
+import (
+	"context"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/world"
+)
+
+// clarify corrects a finding whose run alone would hide the cause of its violation.
+func (s *session) clarify(f Finding) Finding {
+	switch {
+	case f.Cause == cause.DoesNotRelease && s.Program == "": // a program chooses its own contexts
+		if s.releaseCause == "" {
+			s.releaseCause = cause.DoesNotRelease
+			if !s.releasesAfterLock(true) && s.releasesAfterLock(false) {
+				s.releaseCause = cause.NeedsWaitContext
+			}
+		}
+		f.Cause = s.releaseCause
+	case f.Invariant == judge.Sound && s.results.Key == "" && f.conflict().Conflict.Kind == trace.NeverAcquired:
+		f.Run.Trace = nil // the lock failed before the judge had found its key, so the timeline shows the wrong owner
+	}
+	return f
+}
+
+// releasesAfterLock reports whether the lock is free after Lock and Unlock. If cancels is set, Lock's context is cancelled
+// between the two calls, as it is in the races.
+func (s *session) releasesAfterLock(cancels bool) bool {
+	var released atomic.Bool // the bubble is abandoned if the lock panics or hangs
+	_ = embedded.TryInBubble(s.t, func(_ *testing.T, connect func() redis.UniversalClient) {
+		ctx, cancel := context.WithTimeout(context.Background(), world.TTL)
+		defer cancel()
+		first := sampleOf(s.subject, 0, connect())
+		if waiter, waits := first.(locks.Waiter); !waits || waiter.Lock(ctx, world.TTL) != nil {
+			return
+		}
+		if cancels {
+			cancel()
+		}
+		_ = first.Unlock(context.Background())
+		time.Sleep(judge.Promptly)
+		second := sampleOf(s.subject, 1, connect())
+		if acquired, _ := second.TryLock(context.Background(), world.TTL); acquired {
+			released.Store(true)
+			_ = second.Unlock(context.Background())
+		}
+	})
+	return released.Load()
+}

@@ -1,0 +1,61 @@
+package userlock
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
+)
+
+func TestReleaseThatNeedsTheContextOfLock(t *testing.T) {
+	for lock, needsContext := range map[string]bool{
+		"releases with the stored context":                    true,
+		"releases with the stored context; ignores the error": true,
+		"checks the stored context":                           true,
+		"keeps the key":                                       false,
+		"wrong script":                                        false,
+		"forgets the token after a wait":                      false,
+	} {
+		c := concludeWithoutRules(sessionFor(t, "waits; "+lock))
+		require.True(t, c.Unusable(), lock)
+		advice := strings.Join(c.Guidance, " ")
+		require.Equal(t, needsContext, c.Violations[0].Cause == cause.NeedsWaitContext, lock)
+		require.Equal(t, needsContext, strings.Contains(advice, "context.WithoutCancel"), lock)
+		require.Equal(t, needsContext, !strings.Contains(advice, "only if Unlock releases it"), lock)
+	}
+	fixed := "waits; watchdog; retries with the stored context; releases with the stored context; detaches the context"
+	require.Equal(t, verdict.Holds, resultOf(t, fixed, "work-after-wait", "").Verdict, "the advice works")
+}
+
+// The judge must test this watchdog, although go-redis sends none of its commands.
+func TestWatchdogThatCanNeverRenewIsBroken(t *testing.T) {
+	found := resultOf(t, "waits; watchdog after a wait; retries with the stored context", "long-work", "")
+	require.Equal(t, verdict.Broken, found.Verdict, found.Reason)
+}
+
+func TestTimelineNeedsAKnownKey(t *testing.T) {
+	for _, c := range []struct {
+		key      string
+		promise  judge.Invariant
+		conflict trace.ConflictKind
+		shown    bool
+	}{
+		{"", judge.Sound, trace.NeverAcquired, false},
+		{"order", judge.Sound, trace.NeverAcquired, true},
+		{"", judge.Sound, "", true},                      // the key is where the judge expected it
+		{"", judge.Exclusion, trace.NeverAcquired, true}, // the lock sets no key
+	} {
+		s := sessionFor(t, "")
+		s.results.Key = c.key
+		run := verdict.Report{Verdict: verdict.Broken, Violation: judge.Violation{Invariant: c.promise}}
+		run.Trace = trace.Trace{{Kind: trace.Entered, Actor: "A", Conflict: trace.Conflict{Kind: c.conflict}}}
+		found := s.clarify(Finding{}.with(run))
+		require.Equal(t, c.shown, len(found.Run.Trace) > 0, "%+v", c)
+		require.Equal(t, c.shown && c.conflict != "", Conclusion{}.Solution(found) == "1", "%+v", c)
+	}
+}
