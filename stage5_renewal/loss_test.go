@@ -3,6 +3,7 @@ package renewal_test
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -87,4 +88,67 @@ func TestWithLockMentionsARenewalOnlyAfterALoss(t *testing.T) {
 		})
 		require.EqualError(t, err, "lock: not released: second")
 	})
+}
+
+func TestWithLockSaysIfRedisLostTheKey(t *testing.T) {
+	lost := renewal.ErrLost.Error()
+	gone := lost + " (the key was gone or had another token before the lease expired)"
+	changes := map[string][]any{"deleted": {"DEL", "lock:{order}"}, "replaced": {"SET", "lock:{order}", "other"}}
+	for _, test := range []struct {
+		name    string
+		scripts []error       // the acquisition, the renewals and the release
+		work    time.Duration // ignores its context
+		want    string
+	}{
+		{"the release notices", nil, ttl / 10, gone},
+		{"a renewal notices", nil, ttl / 2, gone},
+		{"the work outlasts the lease", nil, 2 * ttl, gone},
+		{"after a failed renewal", []error{nil, errFirst}, ttl / 2, gone},
+		{"the release fails", []error{nil, nil, errSecond}, ttl / 2, "lock: not released: second\n" + gone},
+		{"nothing notices in time", []error{nil, errHangs, errHangs}, 2 * ttl, lost},
+	} {
+		for how, change := range changes {
+			t.Run(test.name+"/"+how, func(t *testing.T) {
+				embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+					client := connect()
+					failScripts(client, test.scripts)
+					err := renewal.WithLock(t.Context(), client, "order", ttl, wait, func(ctx context.Context) error {
+						require.NoError(t, connect().Do(ctx, change...).Err())
+						time.Sleep(test.work)
+						if ctx.Err() != nil {
+							require.Same(t, renewal.ErrLost, context.Cause(ctx))
+						}
+						return nil
+					})
+					require.EqualError(t, err, test.want)
+					require.ErrorIs(t, err, renewal.ErrLost)
+					require.NotErrorIs(t, err, renewal.ErrNotHeld)
+				})
+			})
+		}
+	}
+}
+
+// The key is gone by the time a delayed renewal or release reaches Redis, but only because its lease has expired.
+func TestWithLockDoesNotBlameRedisForAnExpiry(t *testing.T) {
+	for name, work := range map[string]time.Duration{"a release": ttl / 10, "a renewal": 2 * ttl} {
+		t.Run(name, func(t *testing.T) {
+			embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+				var slow atomic.Bool
+				client := connect()
+				client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+					if slow.Load() && cmds[0].Name() == "evalsha" {
+						time.Sleep(ttl - ttl/20)
+					}
+					return send(context.WithoutCancel(ctx), cmds)
+				}))
+				err := renewal.WithLock(t.Context(), client, "order", ttl, wait, func(context.Context) error {
+					slow.Store(true)
+					time.Sleep(work)
+					return nil
+				})
+				require.EqualError(t, err, renewal.ErrLost.Error())
+			})
+		})
+	}
 }

@@ -16,6 +16,9 @@ type watchdog struct {
 	// lastErr is the error of the last renewal that finished, or nil if it
 	// succeeded. Read it only after done is closed.
 	lastErr error
+	// keyGone is set if Redis no longer had our key although the lease was
+	// still valid. Use it only after done is closed.
+	keyGone bool
 }
 
 // startWatchdog schedules renewLoop for when the first renewal is due, so
@@ -72,12 +75,15 @@ type renewalReply struct {
 	err      error
 }
 
-// noteResult updates lastErr. An error can't explain a loss if a later renewal
-// has already succeeded, or if the lease had already expired.
+// noteResult updates lastErr and keyGone. An error can't explain a loss if a
+// later renewal has already succeeded, or if the lease had already expired.
 func (w *watchdog) noteResult(reply renewalReply, lease *leaseInfo) {
 	current := reply.sent.After(lease.sent) && lease.valid()
 	if reply.err == nil || current {
 		w.lastErr = reply.err
+	}
+	if reply.err == nil && !reply.extended && lease.valid() {
+		w.keyGone = true
 	}
 }
 

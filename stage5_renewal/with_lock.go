@@ -120,6 +120,9 @@ func (l *Lock) isKnownToBeBusy() bool {
 // result into the error that WithLock reports.
 func (l *Lock) releaseAfterWork(ctx context.Context) error {
 	err := l.Unlock(ctx)
+	if errors.Is(err, ErrNotHeld) && l.lease.valid() { // perhaps since the last renewal
+		l.watchdog.Load().keyGone = true
+	}
 	switch {
 	case l.state == releasing: // err includes ErrLost if the lock was lost
 		return fmt.Errorf("%w: %w", ErrNotReleased, l.explainLoss(err))
@@ -129,12 +132,16 @@ func (l *Lock) releaseAfterWork(ctx context.Context) error {
 	return nil
 }
 
-// explainLoss adds the last renewal's error to an ErrLost. It adds only the
-// text, so that errors.Is can't mistake a renewal's timeout for the caller's.
+// explainLoss adds the cause to an ErrLost, if it is known. It adds only text,
+// so that errors.Is can't mistake a renewal's timeout for the caller's.
 func (l *Lock) explainLoss(err error) error {
-	renewalErr := l.watchdog.Load().lastErr
-	if renewalErr == nil || !errors.Is(err, ErrLost) {
+	switch w := l.watchdog.Load(); {
+	case !errors.Is(err, ErrLost):
 		return err
+	case w.keyGone:
+		return fmt.Errorf("%w (the key was gone or had another token before the lease expired)", err)
+	case w.lastErr != nil:
+		return fmt.Errorf("%w (the last renewal failed: %v)", err, w.lastErr)
 	}
-	return fmt.Errorf("%w (the last renewal failed: %v)", err, renewalErr)
+	return err
 }
