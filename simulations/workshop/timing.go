@@ -60,8 +60,7 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 	if began < 0 || run[began].Actor != holder || run.Has(trace.Stopped) { // a pause shifts the times
 		return ""
 	}
-	arrived := slices.IndexFunc(own, func(e trace.Event) bool { return e.Kind == trace.ReplyArrived })
-	if arrived > 1 && own[1].Kind == trace.ReplyDelayed {
+	if arrived := lateReply(own); arrived > 0 {
 		return i18n.Sprintf("The lease that expired at %s began when Redis ran %s's command at %s, not when the reply arrived at %s.",
 			expired, holder, trace.Seconds(own[0].At), trace.Seconds(own[arrived].At))
 	}
@@ -81,6 +80,20 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 	}
 	return i18n.Sprintf("%s By default, cancelling a context does not interrupt a command that go-redis has sent, "+
 		"so a separate timer must cancel Context in time.", sentence)
+}
+
+// lateReply returns the index of the event at which a process received the reply to its first event, or -1 if that reply
+// was on time. A slow network has no events of its own, so a late reply to an acquisition shows only as a late entry.
+func lateReply(own trace.Trace) int {
+	switch {
+	case len(own) < 2:
+		return -1
+	case own[1].Kind == trace.ReplyDelayed:
+		return slices.IndexFunc(own, func(e trace.Event) bool { return e.Kind == trace.ReplyArrived })
+	case own[1].Kind == trace.Entered && own[1].At > own[0].At:
+		return 1
+	}
+	return -1
 }
 
 // lastIndex returns the index of the last event that matches, or -1.

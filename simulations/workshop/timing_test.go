@@ -43,6 +43,11 @@ const (
 // mistimed has wrong answers that fail only with unlucky timing. The list answers has more of them.
 var mistimed = []answer{
 	{
+		exercise: 5, name: "a first lease that counts from its reply", breaks: "partition",
+		edits:  append(slices.Clone(watchdog), edit{"time.AfterFunc(time.Until(sent.Add(valid)),", "time.AfterFunc(valid,"}),
+		advice: "The lease that expired at 10.4s began when Redis ran A's command at 0.4s, not when the reply arrived at 0.8s.",
+	},
+	{
 		exercise: 5, name: "a deadline for each renewal", breaks: noFault,
 		edits: []edit{extendScript, {renewTodo, renewsWithDeadline}, reportsLoss},
 		advice: "The row at 8.333s shows A giving up on a renewal that had hung since 3.333s. " +
@@ -129,4 +134,19 @@ func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 	require.Contains(t, mistakeIn(run), "Another renewal has no row, because it was still waiting")
 	run[1].Kind, run[2].Kind = trace.ReplyDelayed, trace.ReplyArrived
 	require.Contains(t, mistakeIn(run), "command at 0s, not when the reply arrived at 8s")
+}
+
+func TestLateEntryShowsALateReply(t *testing.T) {
+	const ms = time.Millisecond
+	run := trace.Trace{
+		{At: 400 * ms, Kind: trace.Carried, Actor: "A", Owner: "A", Ends: 10400 * ms},
+		{At: 800 * ms, Kind: trace.Entered, Actor: "A", Owner: "A", Ends: 10400 * ms},
+		{At: 10400 * ms, Kind: trace.LeaseEnded, Conflict: trace.Conflict{Kind: trace.LossNotReported, Process: "A"}},
+	}
+	require.Contains(t, mistakeIn(run), "command at 0.4s, not when the reply arrived at 0.8s")
+	requireSilence(t, run, map[string]func(trace.Trace){
+		"a prompt reply":   func(r trace.Trace) { r[1].At = r[0].At },
+		"a second command": func(r trace.Trace) { r[1].Kind = trace.Carried },
+		"a renewed lease":  func(r trace.Trace) { r[1].Kind, r[1].Ends, r[2].At = trace.Carried, 10800*ms, 10800*ms },
+	})
 }
