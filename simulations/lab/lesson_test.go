@@ -166,7 +166,7 @@ func TestStageCanBeNamedByItsFolder(t *testing.T) {
 
 func TestLastLesson(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
-		require.NoError(t, lab.printOwnLesson())
+		require.NoError(t, lab.printOwnLesson(i18n.Text(solutionPrompt)))
 		text := lab.out.String()
 		requireReadable(t, text)
 		require.Regexp(t, `(?s)UPDATE .*func consume.*func refresh.*func withBoth.*go test .*func TestTwoBuyers.*tx.take`, text)
@@ -174,12 +174,12 @@ func TestLastLesson(t *testing.T) {
 
 		enters := strings.Repeat("\n", 30)
 		lab.useTerminal(enters)
-		require.NoError(t, lab.printOwnLesson())
+		require.NoError(t, lab.printOwnLesson(i18n.Text(solutionPrompt)))
 		screen := lab.out.String()
 		require.Regexp(t, `(?s)go test .*`+regexp.QuoteMeta(i18n.Text(solutionPrompt)), screen)
 		require.NotContains(t, screen, "TestTwoBuyers", "Enter does not reveal the solution")
 		lab.useTerminal(enters[:strings.Count(screen, prompt)] + "s\n" + enters)
-		require.NoError(t, lab.printOwnLesson())
+		require.NoError(t, lab.printOwnLesson(i18n.Text(solutionPrompt)))
 		require.Contains(t, lab.out.String(), "tx.take")
 	})
 }

@@ -11,14 +11,18 @@ import (
 	"redislocklab/simulations/terminal"
 )
 
+const checkPrompt = "Press Enter to check your code, or s and Enter to see the solution first. "
+
 // previewOwnLesson prints the last lesson, and leaves the bookmark alone, because no other command shows that lesson.
 // Once the reader has edited the task's files, it also checks them. An unsolved task is not an error here.
 func (l *Lab) previewOwnLesson() error {
 	edited := seatsEdited(l.Root)
+	question := i18n.Text(solutionPrompt)
 	if edited && l.pager != nil {
+		question = i18n.Text(checkPrompt)
 		fmt.Fprintln(l.Out, paragraphs(i18n.Text("Your result follows the lesson. To skip to it, quit at any prompt.")))
 	}
-	if err := l.printOwnLesson(); err != nil {
+	if err := l.printOwnLesson(question); err != nil {
 		return err
 	}
 	place := i18n.Sprintf("Your place in the course has not changed. To continue from there: `%s`", commands.Make("next"))
@@ -62,15 +66,15 @@ func (l *Lab) printOwnTask() (solution string, err error) {
 	return solution, l.printSections(problem)
 }
 
-// printOwnLesson prints all of the last lesson, without a check. A terminal asks before the solution.
-func (l *Lab) printOwnLesson() error {
+// printOwnLesson prints all of the last lesson, without a check. A terminal asks the question before the solution.
+func (l *Lab) printOwnLesson(question string) error {
 	solution, err := l.printOwnTask()
 	if err != nil {
 		return err
 	}
 	fmt.Fprintln(l.Out)
 	if l.pager != nil {
-		l.pager.Confirm(i18n.Text(solutionPrompt), "s")
+		l.pager.Confirm(question, "s")
 	}
 	return l.printSections(solution)
 }

@@ -153,6 +153,8 @@ func TestPreviewEndsWithTheResultOfTheCourse(t *testing.T) {
 				require.Contains(t, text, markdown.Render(advice, false))
 				require.Regexp(t, ending, text)
 				require.Equal(t, keys == "", strings.Contains(text, "tx.take"), "a terminal asks before the solution")
+				require.NotContains(t, text, i18n.Text(solutionPrompt), "Enter does not quit")
+				require.Equal(t, strings.HasPrefix(keys, "\n"), strings.Contains(text, i18n.Text(checkPrompt)))
 				require.Equal(t, "exercise 2", readBookmark(l.Root).next)
 			}
 		}
