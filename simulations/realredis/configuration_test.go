@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/realredis"
+	setnx "redislocklab/stage1_setnx"
 	renewal "redislocklab/stage5_renewal"
 )
 
@@ -62,4 +63,48 @@ func TestDocumentedClusterClientFindsTheNewPrimary(t *testing.T) {
 	c.Detach("lock:{after}")
 	c.Failover()
 	require.NoError(t, lockAndUnlock("after"))
+}
+
+func TestDocumentedFlushGivesTwoHolders(t *testing.T) {
+	t.Parallel()
+	client := autoClose(t, realredis.Start(t).Client())
+	err := renewal.WithLock(t.Context(), client, "order", time.Minute, 0, func(first context.Context) error {
+		require.NoError(t, client.Do(first, documented(t, "`(FLUSH.*?)`")).Err())
+		require.NoError(t, renewal.WithLock(t.Context(), client, "order", time.Minute, 0, func(context.Context) error {
+			return first.Err() // the first holder knows nothing yet
+		}))
+		return nil
+	})
+	require.ErrorIs(t, err, renewal.ErrLost)
+	require.ErrorContains(t, err, "the key was gone")
+}
+
+// A client that hasn't heard of the failover yet acquires a lock on the old primary.
+func TestDocumentedPauseKeepsAPlannedFailoverFromLosingALock(t *testing.T) {
+	t.Parallel()
+	for name, pauses := range map[string]bool{"paused": true, "not paused": false} {
+		t.Run(name, func(t *testing.T) {
+			s, ctx := realredis.StartSentinel(t), t.Context()
+			for _, sentinel := range s.Sentinels { // the failover must be the planned one
+				require.NoError(t, autoClose(t, sentinel.Client()).Do(ctx, "SENTINEL", "SET", "m", "down-after-milliseconds", 60_000).Err())
+			}
+			old := autoClose(t, redis.NewClient(&redis.Options{Addr: s.Primary.Addr(), MaxRetries: -1, ReadTimeout: 2 * time.Second}))
+			promoted, sentinel := autoClose(t, s.Replica.Client()), autoClose(t, s.Sentinels[0].Client())
+			acquires := func(client redis.UniversalClient, name string) bool {
+				acquired, _ := setnx.New(client, name).TryLock(ctx, time.Minute)
+				return acquired
+			}
+			require.True(t, acquires(old, "before"))
+			if pauses {
+				require.NoError(t, old.Do(ctx, "CLIENT", "PAUSE", documented(t, `CLIENT PAUSE (\d+) WRITE`), "WRITE").Err())
+			}
+			const poll = 50 * time.Millisecond
+			require.Eventually(t, func() bool { return promoted.Exists(ctx, "lock:{before}").Val() == 1 }, limit, poll)
+			require.Eventually(t, func() bool { return sentinel.Do(ctx, "SENTINEL", "FAILOVER", "m").Err() == nil }, limit, poll)
+			require.Eventually(t, func() bool { return acquires(promoted, "during") }, limit, poll)
+
+			require.False(t, acquires(promoted, "before"))
+			require.Equal(t, !pauses, acquires(old, "during"), "whether the lock has a second holder")
+		})
+	}
 }
