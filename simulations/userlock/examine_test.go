@@ -72,6 +72,7 @@ var ownLeases = map[string]func(ttl time.Duration) time.Duration{
 	"3s":             constant(3 * time.Second),
 	"5m":             constant(5 * time.Minute),
 	"margin":         func(ttl time.Duration) time.Duration { return ttl + 5*time.Second },
+	"a short margin": func(ttl time.Duration) time.Duration { return ttl + time.Second/2 },
 	"down, and more": func(ttl time.Duration) time.Duration { return ttl.Truncate(time.Second) + time.Second/2 },
 	"up":             roundUp,
 	"twice":          func(ttl time.Duration) time.Duration { return 2 * ttl },

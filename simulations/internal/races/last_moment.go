@@ -22,7 +22,7 @@ var LastMoment = Race{
 		}
 		r.acquire(r.A)
 		r.A.Kill()
-		r.advanceToLastMoment()
+		r.advanceToLastMoment(0)
 		r.B.TryLock(ttl)
 		if !HitsLastMoment(r.Trace()) {
 			r.Skip(i18n.Text("the judge cannot time an attempt for the lease's last millisecond"))
@@ -32,15 +32,16 @@ var LastMoment = Race{
 	}),
 }
 
-// advanceToLastMoment stops half a millisecond before the lease expires, unless it lasts much too long or for ever.
+// advanceToLastMoment stops half a millisecond before the lease expires, unless it lasts much too long or for ever. The
+// key outlives the lease by margin.
 // Advance scales its argument to the lock's own lease, so a first step measures that scale.
-func (r run) advanceToLastMoment() {
+func (r run) advanceToLastMoment(margin time.Duration) {
 	const step = ttl / 100
 	events, start := r.Trace(), time.Now()
 	crash := events[len(events)-1]
 	r.Advance(step)
 	scale := float64(time.Since(start)) / float64(step)
-	untilMoment := time.Duration(float64(crash.Ends-crash.At-time.Millisecond/2) / scale)
+	untilMoment := time.Duration(float64(crash.Ends-margin-crash.At-time.Millisecond/2) / scale)
 	if step < untilMoment && untilMoment < 2*ttl {
 		r.Advance(untilMoment - step)
 	}
@@ -58,14 +59,22 @@ func HitsLastMoment(events trace.Trace) bool {
 	return false
 }
 
-// takesOverAfterLease reports whether a run of LastMoment ends with the takeover of a key that has outlived the lease
-// that its holder asked for. That is correct in a lock that stores its deadline and uses the key's TTL only to clean up.
-// If the lock ignores the requested TTL, its deadline is unknown, so it gets the benefit of the doubt.
-func (s *Simulation) takesOverAfterLease(events trace.Trace) bool {
-	keyOutlivesLease := s.subject.LeaseOf(ttl) > ttl || s.traits.Constant
-	if !keyOutlivesLease || !HitsLastMoment(events) {
+// endsInLastMomentTakeover reports whether a process has replaced or deleted another's key in its last millisecond.
+func endsInLastMomentTakeover(events trace.Trace) bool {
+	if !HitsLastMoment(events) {
 		return false
 	}
 	conflict := events[len(events)-1].Conflict.Kind
 	return conflict == trace.KeyOverwritten || conflict == trace.KeyDeleted
+}
+
+// lastRequestedMoment is LastMoment for a lock that stores its deadline and keeps the key longer, by margin, only to
+// clean up. Others may take that key over, but not before the lease that the holder asked for has expired.
+func lastRequestedMoment(margin time.Duration) Race {
+	return Race{Scenario: LastMoment.Scenario, StoryFor: story(func(r run) {
+		r.acquire(r.A)
+		r.A.Kill()
+		r.advanceToLastMoment(margin)
+		r.B.TryLock(ttl)
+	})}
 }
