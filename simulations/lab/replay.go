@@ -8,6 +8,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/schedule"
@@ -75,7 +76,13 @@ func (l *Lab) replayLock(args arguments) error {
 	if remark := last.Remark(); remark != "" && lock.Race == races.LastMoment.Name { // its timeline alone would mislead
 		last.Story += "\n" + drawing.Fill(markdown.Width-4, remark)
 	}
-	return l.printRun(args.run, judged.Conclude(lock).Folder, last.Verdict.Word(), last.Story)
+	c := judged.Conclude(lock)
+	if last.Cause == cause.NeedsWaitContext { // a timeline shows no contexts
+		for _, advice := range c.Guidance {
+			last.Story += "\n" + drawing.Fill(markdown.Width-4, advice)
+		}
+	}
+	return l.printRun(args.run, c.Folder, last.Verdict.Word(), last.Story)
 }
 
 // printWithoutRun explains why there is no run to show. A lock that ends the process breaks the promise sound:

@@ -1,6 +1,8 @@
 package lab
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -73,4 +75,44 @@ func TestSchedulesOfALockInAFolderReplay(t *testing.T) {
 	require.Contains(t, requireReplays(t, lab, nil, "play LOCK=stage2_owner_token MOVES=AAAtBA ACTORS=3"), "ACTORS=3")
 	require.Contains(t, requireReplays(t, lab, exitStatus(1), "judge LOCK=stage2_owner_token ACTORS=3 FAULTS=0"), "SCHEDULE=AAAtBA ACTORS=3")
 	require.Error(t, lab.Run([]string{"replay", "LOCK=stage3_lua", "SCHEDULE=AB", "ACTORS=1"}, false), "there is no B")
+}
+
+func TestReplayNamesTheContextThatUnlockNeeds(t *testing.T) {
+	testlevel.Long(t)
+	folder := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "lock.go"), []byte(`package lock
+
+import (
+	"context"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+type Lock struct {
+	client redis.UniversalClient
+	key    string
+	ctx    context.Context
+}
+
+func New(client redis.UniversalClient, name string) *Lock { return &Lock{client: client, key: name} }
+
+func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	l.ctx = ctx
+	return l.client.SetNX(ctx, l.key, "held", ttl).Result()
+}
+
+func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
+	for ; ; time.Sleep(ttl / 10) {
+		if acquired, err := l.TryLock(ctx, ttl); acquired || err != nil {
+			return err
+		}
+	}
+}
+
+func (l *Lock) Unlock(context.Context) error { return l.client.Del(l.ctx, l.key).Err() }
+`), 0o644))
+	lab := newLab(t)
+	require.NoError(t, lab.Run([]string{"replay-lock", folder, "misdelete"}, false))
+	require.Contains(t, lab.out.String(), "context.WithoutCancel")
 }

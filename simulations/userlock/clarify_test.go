@@ -1,12 +1,14 @@
 package userlock
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -30,6 +32,19 @@ func TestReleaseThatNeedsTheContextOfLock(t *testing.T) {
 	}
 	fixed := "waits; watchdog; retries with the stored context; releases with the stored context; detaches the context"
 	require.Equal(t, verdict.Holds, resultOf(t, fixed, "work-after-wait", "").Verdict, "the advice works")
+}
+
+func TestWatchdogThatNeedsTheContextOfLock(t *testing.T) {
+	testlevel.Long(t)
+	for lock, needsContext := range map[string]bool{
+		"keeps the context":                       true,
+		"retries with the stored context":         true,
+		"no watchdog after a wait":                false,
+		"keeps the context; detaches the context": false,
+	} {
+		c := concludeWithoutRules(sessionFor(t, "waits; watchdog; "+lock))
+		require.Equal(t, needsContext, slices.Contains(c.Guidance, detachFromWait), "%s: %s", lock, c.Guidance)
+	}
 }
 
 // The judge must test this watchdog, although go-redis sends none of its commands.

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
 )
 
 // The diagnosis of a violation: which known mistake its run shows, and which stage prevents it.
@@ -189,6 +190,14 @@ func (f Finding) unlockWithEndedContext() (failed trace.Event, found bool) {
 		}
 	}
 	return failed, false
+}
+
+// watchdogEndsWithWait reports whether the watchdog depends on the acquisition's context, and so keeps the lock after
+// TryLock but not after Lock, whose context the races cancel.
+func (c Conclusion) watchdogEndsWithWait() bool {
+	afterWait, _ := c.race("work-after-wait")
+	_, kept := c.longWork()
+	return c.BoundToContext && kept && afterWait.Verdict == verdict.Broken && afterWait.Invariant == judge.Exclusion
 }
 
 // waitsIn reports whether a race or an exploration calls Lock.
