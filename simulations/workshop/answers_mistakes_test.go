@@ -11,10 +11,9 @@ var beginners = []answer{
 	if err == redis.Nil {
 		return false, nil
 	}
-	return err == nil, err
+	l.held = err == nil
 `}},
-	},
-	{
+	}, {
 		exercise: 1, name: "a Duration as PX", breaks: "the contract", advice: "nanoseconds",
 		transcript: "A    SET lock:{stock} held NX PX 5000000000 (time.Duration) -> OK\n",
 		edits: []edit{{setnxAndExpire, `err := l.client.Do(ctx, "SET", key(l.name), "held", "NX", "PX", ttl).Err()

@@ -43,7 +43,7 @@ const (
 // mistimed has wrong answers that fail only with unlucky timing. The list answers has more of them.
 var mistimed = []answer{
 	{
-		exercise: 5, name: "a first lease that counts from its reply", breaks: "partition",
+		exercise: 5, name: "a first lease that counts from its reply", breaks: "partition", released: true,
 		edits:  append(slices.Clone(watchdog), edit{"time.AfterFunc(time.Until(sent.Add(valid)),", "time.AfterFunc(valid,"}),
 		advice: "The lease that expired at 10.4s began when Redis ran A's command at 0.4s, not when the reply arrived at 0.8s.",
 	},
