@@ -120,7 +120,8 @@ func (l *Lock) isKnownToBeBusy() bool {
 // result into the error that WithLock reports.
 func (l *Lock) releaseAfterWork(ctx context.Context) error {
 	err := l.Unlock(ctx)
-	if errors.Is(err, ErrNotHeld) && l.lease.valid() { // perhaps since the last renewal
+	// The key may have disappeared after the last renewal.
+	if errors.Is(err, ErrNotHeld) && l.lease.valid() {
 		l.watchdog.Load().keyGone = true
 	}
 	switch {
@@ -134,6 +135,7 @@ func (l *Lock) releaseAfterWork(ctx context.Context) error {
 
 // explainLoss adds the cause to an ErrLost, if it is known. It adds only text,
 // so that errors.Is can't mistake a renewal's timeout for the caller's.
+// If the computer's clock stops while it sleeps, an expiry looks like a lost key.
 func (l *Lock) explainLoss(err error) error {
 	switch w := l.watchdog.Load(); {
 	case !errors.Is(err, ErrLost):
