@@ -143,7 +143,7 @@ var otherDesigns = []answer{
 		strings.Replace(waitInGoroutine, "TryLock(ctx", "TryLock(context.WithoutCancel(ctx)", 1)}}},
 
 	{exercise: 5, name: "a context that ends 10% early", edits: append(slices.Clone(watchdog), edit{"ttl / 100 * 99", "ttl / 10 * 9"})},
-	{exercise: 5, name: "a first renewal after an hour", breaks: "the rules of step 1", advice: "sent no renewal", transcript: "A    TryLock(10s) = true",
+	{exercise: 5, name: "a first renewal after an hour", breaks: "the rules of step 1", advice: "sent no renewal", transcript: "A    TryLock(200ms) = true",
 		edits: append(slices.Clone(watchdog), edit{"time.After(ttl / 3)", "time.After(time.Hour)"})},
 	{exercise: 5, name: "GET, and then PEXPIRE", breaks: "the rules of step 1", rule: "One script must compare and renew", edits: append(slices.Clone(watchdog),
 		edit{"extend.Run(ctx, l.client, []string{key(l.name)},\n\t\t\t\ttoken, ttl.Milliseconds()).Int64()", "extendIfOurs(ctx, l.client, key(l.name), token, ttl)"},

@@ -156,7 +156,7 @@ func givesUpAfter(failures, afterSuccess string) []edit {
 // nilWithoutLock returns an answer whose Lock drops the error that the code returns, unless its context is done.
 func nilWithoutLock(exercise int, call, code string) answer {
 	return answer{
-		exercise: exercise, name: "nil if " + call + " fails", breaks: "the contract", rule: "returns nil only if", transcript: "Lock(10s) = nil",
+		exercise: exercise, name: "nil if " + call + " fails", breaks: "the contract", rule: "returns nil only if", transcript: "Lock(800ms) = nil",
 		edits: []edit{{code, strings.Replace(code, "return err", "return ctx.Err()", 1)}},
 	}
 }
