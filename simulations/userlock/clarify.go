@@ -28,7 +28,8 @@ func (s *session) clarify(f Finding) Finding {
 		}
 		f.Cause = s.releaseCause
 	case f.Invariant == judge.Sound && s.results.Key == "" && f.conflict().Conflict.Kind == trace.NeverAcquired:
-		f.Run.Trace = nil // the lock failed before the judge had found its key, so the timeline shows the wrong owner
+		// The lock failed before the judge had found its key, so the judge can't tell whether Redis granted the lock.
+		f.Run.Trace[len(f.Run.Trace)-1].Conflict = trace.Conflict{}
 	}
 	return f
 }

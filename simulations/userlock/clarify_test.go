@@ -53,24 +53,22 @@ func TestWatchdogThatCanNeverRenewIsBroken(t *testing.T) {
 	require.Equal(t, verdict.Broken, found.Verdict, found.Reason)
 }
 
-func TestTimelineNeedsAKnownKey(t *testing.T) {
+func TestWrongSuccessNeedsAKnownKey(t *testing.T) {
 	for _, c := range []struct {
-		key      string
-		promise  judge.Invariant
-		conflict trace.ConflictKind
-		shown    bool
+		key     string
+		promise judge.Invariant
+		marked  bool
 	}{
-		{"", judge.Sound, trace.NeverAcquired, false},
-		{"order", judge.Sound, trace.NeverAcquired, true},
-		{"", judge.Sound, "", true},                      // the key is where the judge expected it
-		{"", judge.Exclusion, trace.NeverAcquired, true}, // the lock sets no key
+		{"", judge.Sound, false},
+		{"order", judge.Sound, true},
+		{"", judge.Exclusion, true}, // the lock sets no key
 	} {
 		s := sessionFor(t, "")
 		s.results.Key = c.key
 		run := verdict.Report{Verdict: verdict.Broken, Violation: judge.Violation{Invariant: c.promise}}
-		run.Trace = trace.Trace{{Kind: trace.Entered, Actor: "A", Conflict: trace.Conflict{Kind: c.conflict}}}
+		run.Trace = trace.Trace{{Kind: trace.Entered, Actor: "A", Conflict: trace.Conflict{Kind: trace.NeverAcquired}}}
 		found := s.clarify(Finding{}.with(run))
-		require.Equal(t, c.shown, len(found.Run.Trace) > 0, "%+v", c)
-		require.Equal(t, c.shown && c.conflict != "", Conclusion{}.Solution(found) == "1", "%+v", c)
+		require.Equal(t, c.marked, strings.Contains(found.Run.String(), "not its own"), "%+v", c)
+		require.Equal(t, c.marked, Conclusion{}.Solution(found) == "1", "%+v", c)
 	}
 }

@@ -197,6 +197,7 @@ func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
 		require.Equal(t, []string{fmt.Sprint("lock.go:", i+1)}, regexp.MustCompile(`lock\.go:\d+`).FindAllString(found.Run.String(), -1), how)
 		require.Regexp(t, `TryLock\(\) = true, Unlock\(\)`, found.Run.Calls, how)
 		require.NotEmpty(t, found.Run.Trace, how)
+		require.NotContains(t, found.Run.String(), "not its own", how)
 	}
 }
 
