@@ -62,8 +62,9 @@ func TestLastMomentIsReplayedInTheSimulation(t *testing.T) {
 func TestLastMomentAllowsATakeoverAfterTheRequestedLease(t *testing.T) {
 	for _, takeover := range []string{"takes over in the last second", "deletes in the last second"} {
 		for lease, want := range map[string]verdict.Verdict{
-			"margin": verdict.Holds, "twice": verdict.Holds, "5m": verdict.Holds,
-			"a short margin": verdict.Broken, "3s": verdict.Broken, "": verdict.Broken, "up": verdict.Broken, "half": verdict.Broken,
+			"margin": verdict.Holds, "twice": verdict.Holds,
+			"3s": verdict.Broken, "5m": verdict.Broken, // callers rely on a constant lease, whatever TTL they pass
+			"a short margin": verdict.Broken, "": verdict.Broken, "up": verdict.Broken, "half": verdict.Broken,
 		} {
 			found := lastMomentOf(t, lease+"; "+takeover)
 			require.Equal(t, want, found.Verdict, "%s; %s\n%s", lease, takeover, found.Run)

@@ -1,11 +1,13 @@
 package races
 
 import (
+	"testing"
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
 
@@ -66,6 +68,16 @@ func endsInLastMomentTakeover(events trace.Trace) bool {
 	}
 	conflict := events[len(events)-1].Conflict.Kind
 	return conflict == trace.KeyOverwritten || conflict == trace.KeyDeleted
+}
+
+// reconsiderTakeover repeats LastMoment at the end of the requested TTL if the key lasts longer than that. It doesn't
+// excuse a lock with a constant lease, whose callers rely on that lease and not on the TTL.
+func (s *Simulation) reconsiderTakeover(t *testing.T, takeover verdict.Report, also []judge.Invariant) verdict.Report {
+	margin := s.subject.LeaseOf(ttl) - ttl
+	if margin <= 0 || s.traits.Constant {
+		return takeover
+	}
+	return s.runner.Play(t, lastRequestedMoment(margin).For(s.traits), also...)
 }
 
 // lastRequestedMoment is LastMoment for a lock that stores its deadline and keeps the key longer, by margin, only to
