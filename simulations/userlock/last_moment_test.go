@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -71,4 +72,19 @@ func TestLastMomentAllowsATakeoverAfterTheRequestedLease(t *testing.T) {
 		}
 	}
 	require.Equal(t, judge.OwnerOnly, lastMomentOf(t, "margin; takes 0 for no TTL").Invariant, "that is no takeover")
+}
+
+func TestExcusedTakeoverIsNamedAsNotTested(t *testing.T) {
+	for lock, excused := range map[string]bool{
+		"margin; takes over in the last second":         true,
+		"twice; deletes in the last second":             true,
+		"a short margin; takes over in the last second": false,
+		"5m; takes over in the last second":             false,
+		"margin; takes 0 for success":                   false,
+		"margin":                                        false,
+		"":                                              false,
+	} {
+		c := Judged{Findings: []Finding{lastMomentOf(t, lock)}}.Conclude(Lock{})
+		require.Equal(t, excused, strings.Contains(strings.Join(c.NotTested, " "), "only on the TTL that they asked for"), lock)
+	}
 }

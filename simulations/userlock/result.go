@@ -138,7 +138,7 @@ type Finding struct {
 	Step    string
 	Verdict verdict.Verdict // "": the step has not finished
 	Reason  string          // why it is not judged
-	Cause   cause.Cause     // of a run that the lock has ended, or of Reason; decisions read this, and never a sentence
+	Cause   cause.Cause     // of a run that the lock has ended, of Reason or of a limited pass; decisions read this, and never a sentence
 	Lease   time.Duration   // that the lock sets for world.TTL; 0: that TTL
 
 	// These describe a race.

@@ -96,6 +96,10 @@ func (c Conclusion) notTested() (sentences []string) {
 	if c.Unseen != "" {
 		sentences = append(sentences, c.Unseen)
 	}
+	if f, _ := c.race(races.LastMoment.Name); f.Cause == cause.TakeoverExcused {
+		sentences = append(sentences, i18n.Text("Whether a takeover is safe. Another process can take the key over before it expires, "+
+			"so callers can rely only on the TTL that they asked for, not on the longer lease."))
+	}
 	if c.Verdict == verdict.Holds && c.Renews != nil && !c.selected && !slices.Contains(c.Promises, judge.Told) {
 		sentences = append(sentences, i18n.Text("Whether the watchdog continues after a failed renewal."))
 	}

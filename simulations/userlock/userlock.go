@@ -60,8 +60,9 @@
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //   - Only TryLock is called in a lease's last millisecond, when PTTL is 0. That race is skipped in real time, and if the
 //     lock sleeps before its first command or has a lease that is far from its TTL. If the key lasts longer than the
-//     TTL, others may take it over once that TTL has passed. That doesn't apply to a lock that ignores the TTL, so such a
-//     lock may get a false alarm if it keeps its key beyond a deadline of its own.
+//     TTL, others may take it over once that TTL has passed. The judge does not test that takeover, and says so. A lock
+//     that ignores the TTL must keep others out until its key expires, so it may get a false alarm if it has an earlier
+//     deadline of its own.
 //   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.

@@ -64,7 +64,7 @@ func (v Verdict) Word() string {
 // Report is the result of a race, or of an exploration. encoding/json writes it and reads it back.
 type Report struct {
 	Verdict   Verdict         `json:"verdict"`
-	Cause     cause.Cause     `json:"cause,omitempty"`     // of Violation or Reason, if it has a name
+	Cause     cause.Cause     `json:"cause,omitempty"`     // of Violation, of Reason or of a limited pass, if it has a name
 	Violation judge.Violation `json:"violation,omitzero"`  // of a promise that was checked, if Broken
 	Reason    string          `json:"reason,omitempty"`    // if NotJudged or NotOffered
 	Lacks     string          `json:"lacks,omitempty"`     // the command that is the reason, because the embedded Redis lacks it: "HPEXPIRE"

@@ -78,6 +78,10 @@ const (
 	OtherPromise     Cause = "other-promise"      // every run breaks one that PROMISES omits
 )
 
+// TakeoverExcused is the cause of a pass in last-moment, if another process can take the key over before it expires but
+// not before the requested TTL has passed.
+const TakeoverExcused Cause = "takeover-excused"
+
 // Why an exercise is not built.
 const (
 	MissingMethod Cause = "missing-method" // a method that the task asks for is missing, or has another signature

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -77,7 +78,11 @@ func (s *Simulation) reconsiderTakeover(t *testing.T, takeover verdict.Report, a
 	if margin <= 0 || s.traits.Constant {
 		return takeover
 	}
-	return s.runner.Play(t, lastRequestedMoment(margin).For(s.traits), also...)
+	report := s.runner.Play(t, lastRequestedMoment(margin).For(s.traits), also...)
+	if report.Verdict == verdict.Holds {
+		report.Cause = cause.TakeoverExcused
+	}
+	return report
 }
 
 // lastRequestedMoment is LastMoment for a lock that stores its deadline and keeps the key longer, by margin, only to
