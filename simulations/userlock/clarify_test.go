@@ -47,6 +47,34 @@ func TestWatchdogThatNeedsTheContextOfLock(t *testing.T) {
 	}
 }
 
+// The result ends with the worst violation, so the advice must be about that run.
+func TestAdviceAboutTheWatchdogsContextFitsTheWorstRun(t *testing.T) {
+	const bound = "waits; watchdog; keeps the context"
+	c := Judged{BoundToContext: true, Renews: []string{"TryLock", "Lock"}, Promises: only(judge.OwnerOnly), Findings: []Finding{
+		resultOf(t, bound, "long-work", ""), resultOf(t, bound, "work-after-wait", ""), resultOf(t, bound+"; plain delete", "misdelete", ""),
+	}}.Conclude(Lock{})
+	require.True(t, c.watchdogEndsWithWait())
+
+	for _, test := range []struct {
+		worst  Finding
+		advice string
+	}{
+		{resultOf(t, bound, "work-after-wait", ""), "WithoutCancel"},
+		{resultOf(t, bound, "", "AtB", judge.Exclusion), "WithoutCancel"}, // the explorer finds the same bug
+		{resultOf(t, bound, "", "AstBA", judge.Exclusion), "make stage5"}, // no watchdog could have renewed during this pause
+		{resultOf(t, bound+"; plain delete", "misdelete", ""), "make stage2"},
+		{resultOf(t, "plain delete", "", "AAtBA", judge.OwnerOnly), "make stage2"}, // here, the lease expires without a pause
+		{resultOf(t, bound+"; looks, then deletes", "gc-pause", ""), "make stage[23]"},
+		{resultOf(t, bound+"; succeeds at the limit", "wait-limit", ""), "make stage4"},
+	} {
+		require.Equal(t, verdict.Broken, test.worst.Verdict, test.worst.Step)
+		c.Violations = []Finding{test.worst}
+		advice := strings.Join(c.GuidanceInMarkdown(), " ")
+		require.Regexp(t, test.advice, advice, test.worst.Run)
+		require.NotRegexp(t, "WithoutCancel.*make stage|make stage.*WithoutCancel", advice)
+	}
+}
+
 // The judge must test this watchdog, although go-redis sends none of its commands.
 func TestWatchdogThatCanNeverRenewIsBroken(t *testing.T) {
 	found := resultOf(t, "waits; watchdog after a wait; retries with the stored context", "long-work", "")

@@ -200,6 +200,13 @@ func (c Conclusion) watchdogEndsWithWait() bool {
 	return c.BoundToContext && kept && afterWait.Verdict == verdict.Broken && afterWait.Invariant == judge.Exclusion
 }
 
+// losesLeaseUndisturbed reports whether a holder keeps working after its lease has expired, although neither a fault
+// nor a pause kept it from renewing.
+func (f Finding) losesLeaseUndisturbed() bool {
+	keepsWorking := f.Invariant == judge.Exclusion || f.Invariant == judge.Told
+	return keepsWorking && f.hasEvent(trace.LeaseEnded) && undisturbed(f.Run.Trace)
+}
+
 // waitsIn reports whether a race or an exploration calls Lock.
 func (c Conclusion) waitsIn(f Finding) bool {
 	race, _ := races.Find(f.Race)
