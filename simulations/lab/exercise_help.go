@@ -38,7 +38,7 @@ func (l *Lab) hint(args arguments) error {
 		if errors.Is(err, interrupted) { // after another error, the first step is still of use
 			return err
 		}
-		hint = forOpenStep(hint, e, judged) + l.whyFirstStep(e, judged)
+		hint = l.forOpenStep(hint, e, judged) + l.whyFirstStep(e, judged)
 	}
 	text := "## " + markdown.FoldCode(hint) + "\n"
 	if n < len(hints) {
@@ -49,13 +49,23 @@ func (l *Lab) hint(args arguments) error {
 
 // forOpenStep returns the title of a hint and its section for the open step. It returns the whole hint if all steps
 // are done.
-func forOpenStep(hint string, e workshop.Exercise, j userlock.Judged) string {
+func (l *Lab) forOpenStep(hint string, e workshop.Exercise, j userlock.Judged) string {
 	const heading = "\n### "
 	sections, open := strings.Split(hint, heading), stepsDone(e, j)+1
 	if open >= len(sections) {
 		return hint
 	}
-	return sections[0] + heading + sections[open]
+	title := sections[0]
+	if open < len(e.Steps) { // the warning comes first, because the hint may replace code
+		title += "\n" + i18n.Sprintf("This hint is for step %d. If you have already begun a later step, the mistake may be there instead. "+
+			"In that case, keep the code that you have written, and read that step's hints in `%s`.", open, l.hintsFile(e)) + "\n"
+	}
+	return title + heading + sections[open]
+}
+
+// hintsFile returns the path of the exercise's hints in the language of the output.
+func (l *Lab) hintsFile(e workshop.Exercise) string {
+	return l.path(e.Folder + "/" + i18n.Text("hints.md"))
 }
 
 // whyFirstStep returns a paragraph to follow the hint if nothing was judged, so that the open step is not known; else "".
@@ -64,7 +74,7 @@ func (l *Lab) whyFirstStep(e workshop.Exercise, j userlock.Judged) string {
 		return ""
 	}
 	return "\n\n" + i18n.Sprintf("This is the hint for step 1, because your lock could not be tested (`%s` shows why). "+
-		"To get the hint for a later step, fix that and ask again, or read `%s`.", exerciseCommand(e), l.path(e.Folder+"/"+i18n.Text("hints.md")))
+		"To get the hint for a later step, fix that and ask again, or read `%s`.", exerciseCommand(e), l.hintsFile(e))
 }
 
 // progress judges every exercise, and prints a line for each.

@@ -90,7 +90,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 		hints, err := e.Hints(lab.Root)
 		require.NoError(t, err)
 		if e.Steps != nil { // each call judges the starter, so one stands for all
-			hints = []string{forOpenStep(hints[0], e, userlock.Judged{Findings: []userlock.Finding{{Race: e.Race}}})}
+			hints = []string{lab.forOpenStep(hints[0], e, userlock.Judged{Findings: []userlock.Finding{{Race: e.Race}}})}
 		}
 		for i, hint := range hints {
 			printed := run(nil, "hint", fmt.Sprint(e.Number), fmt.Sprint(i+1))
