@@ -54,6 +54,7 @@ type line struct {
 	endsCall      bool
 	sendsDuration bool // an argument of the command is a time.Duration
 	scriptNil     bool // the command is a script, and its reply is nil
+	unsuccessful  bool // the command has failed, or its reply says that it did nothing
 	returnsNil    bool // the call returns redis.Nil, which may be wrapped in any way
 	parsesOK      bool // the call has failed to parse the reply OK as a bool or a number
 }
@@ -153,6 +154,20 @@ func (t *transcript) cause() (found cause.Cause) {
 	return found
 }
 
+// allSucceeded reports whether every command in the latest lines has succeeded.
+func (t *transcript) allSucceeded() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return !slices.ContainsFunc(t.lines, func(l line) bool { return l.unsuccessful })
+}
+
+// endsWithScriptNil reports whether the last line is a script that has replied nil.
+func (t *transcript) endsWithScriptNil() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return len(t.lines) > 0 && t.lines[len(t.lines)-1].scriptNil
+}
+
 // recordCommands adds the commands of a client to the transcript; if names are given, only these commands.
 func (t *transcript) recordCommands(process string, client redis.UniversalClient, names ...string) {
 	client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
@@ -168,11 +183,18 @@ func (t *transcript) recordCommands(process string, client redis.UniversalClient
 					text:          describeCommand(cmd) + " -> " + describeReply(cmd, result),
 					sendsDuration: slices.ContainsFunc(cmd.Args(), func(arg any) bool { _, is := arg.(time.Duration); return is }),
 					scriptNil:     strings.HasPrefix(cmd.Name(), "eval") && errors.Is(result, redis.Nil),
+					unsuccessful:  isUnsuccessful(cmd, result),
 				})
 			}
 		}
 		return err
 	}))
+}
+
+// isUnsuccessful reports whether the reply is an error, nil, 0 or false. From PUBLISH, 0 only means that no process waits.
+func isUnsuccessful(cmd redis.Cmder, err error) bool {
+	reply := describeReply(cmd, err)
+	return err != nil || reply == "false" || (reply == "0" && cmd.Name() != "publish")
 }
 
 // describeCommand names the arguments of a script as Lua does.

@@ -61,6 +61,43 @@ var stepByStep = []answer{
 	},
 }
 
+// lateMistakes has mistakes in step 3 of exercise 5, many of which fail an earlier check. Those without advice look like
+// one with advice, but have another cause.
+var lateMistakes = []answer{
+	afterStep3("stop returns any cause", "the contract", "stop method returns", anyCause),
+	afterStep3("stop returns any cause, and Unlock publishes", "the contract", "stop method returns", anyCause,
+		edit{"\tif deleted == 0 {", "l.client.Publish(ctx, \"free\", \"\")\nif deleted == 0 {"}),
+	afterStep3("stop returns another error", "the contract", "", edit{"body stop", "w.cancel(ErrNotHeld)\n<-w.done\nreturn w.ctx.Err()\n"}),
+	afterStep3("a release that deletes nothing", "the contract", "", anyCause, edit{"redis.call('DEL', KEYS[1])", "1"}),
+	afterStep3("a release that deletes the key but replies 0", "the contract", "", edit{"return redis.call('DEL'", "redis.call('DEL'"}),
+
+	afterStep3("a timer that is never reset", "the rules of step 1", "move the timer", neverReset),
+	afterStep3("a timer that counts from SET", "the rules of step 1", "move the timer", edit{"\t\tsent = time.Now()\n", ""}),
+	afterStep3("a new timer next to the old one", "the rules of step 1", "move the timer",
+		edit{resetTimer, "defer time.AfterFunc(timeLeft(sent, ttl), func() { w.cancel(ErrLost) }).Stop()"}),
+	afterStep3("a success taken for a loss", "the contract", "", edit{"extended == 0", "extended == 1"}),
+	afterStep3("a renewal that extends nothing", "the rules of step 1", "", neverReset, edit{"redis.call('PEXPIRE', KEYS[1], ARGV[2])", "1"}),
+	afterStep3("a successful renewal that replies nil", "the rules of step 1", "", edit{renewalsEnd, "redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend"}),
+
+	afterStep3("a renewal without return 0", "the rules of step 3", "End the script with return 0", edit{renewalsEnd, "return redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend"}),
+	afterStep3("a reply of 0 that is ignored", "the rules of step 3", "", edit{"extended == 0", "extended < 0"}),
+}
+
+const (
+	resetTimer  = "expiry.Reset(timeLeft(sent, ttl))"
+	renewalsEnd = "return redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend\nreturn 0"
+)
+
+var (
+	anyCause   = edit{"body stop", "w.cancel(ErrNotHeld)\n<-w.done\nreturn context.Cause(w.ctx)\n"}
+	neverReset = edit{resetTimer, ""}
+)
+
+// afterStep3 returns the answer of exercise 5's third hint with a mistake.
+func afterStep3(name, breaks, advice string, edits ...edit) answer {
+	return answer{exercise: 5, name: name, breaks: breaks, advice: advice, edits: slices.Concat(thirdHintOf5, edits)}
+}
+
 // waitingUnlock returns an answer with a correct stop, and a renew that does not notice it between two renewals.
 func waitingUnlock(name string, edits ...edit) answer {
 	return answer{
