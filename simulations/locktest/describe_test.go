@@ -69,9 +69,9 @@ func TestWordsOfResults(t *testing.T) {
 	p.show(stoppedAfter(1))
 	p.show(stoppedAfter(2)) // too early again
 	p.began = p.began.Add(-adviceAfter)
-	for range 2 { // only the first line has the advice
+	for _, preemptions := range []int{1, 1, 2, 3, 0} { // each piece of advice appears once, even if the search starts over
 		p.shown = p.shown.Add(-progressInterval)
-		p.show(stoppedAfter(2))
+		p.show(stoppedAfter(preemptions))
 	}
 	p = newProgress(&out, "TestOrders", boundsOf(Sample(time.Minute)))
 	p.began, p.shown = p.began.Add(-adviceAfter), p.shown.Add(-progressInterval)

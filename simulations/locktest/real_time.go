@@ -17,12 +17,13 @@ import (
 // progress and stops them before go test's timeout.
 
 const (
-	failureLine   = "... %s has found a failing run and is simplifying it"
-	fasterAnswer  = "For a faster answer:"
-	onePreemption = "locktest.Preemptions(1) tries far fewer runs, but misses bugs that need two interruptions"
-	shorterSleeps = "shorten long sleeps, because everything that happens during them adds runs"
-	shortSample   = "locktest.Sample(10*time.Second) tries only random runs, so it can miss any bug"
-	startedLate   = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
+	failureLine    = "... %s has found a failing run and is simplifying it"
+	fasterAnswer   = "For a faster answer:"
+	onePreemption  = "locktest.Preemptions(1) tries far fewer runs, but misses bugs that need two interruptions"
+	shorterSleeps  = "shorten long sleeps, because everything that happens during them adds runs"
+	shortSample    = "locktest.Sample(10*time.Second) tries only random runs, so it can miss any bug"
+	requiredPassed = "All required runs have passed. For a faster answer, use locktest.Preemptions(2): it still tries all of them, and skips only the optional runs with more preemptions."
+	startedLate    = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
 )
 
 // These messages report how many runs were tried so far.
@@ -54,11 +55,12 @@ const (
 // test's log, because go test prints that only at the end and it must begin
 // with the result.
 type progress struct {
-	output       io.Writer
-	test         string
-	bounds       appcheck.Bounds
-	began, shown time.Time
-	advised      bool
+	output           io.Writer
+	test             string
+	bounds           appcheck.Bounds
+	began, shown     time.Time
+	advised          bool // during the required runs
+	advisedAfterPass bool // after the required runs
 }
 
 func newProgress(output io.Writer, test string, bounds appcheck.Bounds) *progress {
@@ -80,11 +82,25 @@ func (p *progress) show(soFar appcheck.Result) {
 		return
 	}
 	text := fmt.Sprintf(progressLine.format(soFar.Runs), p.test, runs)
-	if !p.advised && time.Since(p.began) >= adviceAfter {
-		p.advised = true
-		text += "\n" + adviseFasterTest(soFar, p.bounds)
+	if advice := p.nextAdvice(soFar); advice != "" {
+		text += "\n" + advice
 	}
 	fmt.Fprintln(p.output, text) // in one write, because parallel tests share the output
+}
+
+// nextAdvice returns the advice that is due, or "". Each piece appears once.
+// After the required runs, no remedy may check less than those.
+func (p *progress) nextAdvice(soFar appcheck.Result) string {
+	switch {
+	case time.Since(p.began) < adviceAfter, p.advisedAfterPass:
+	case soFar.OnlyOptionalRunsLeft(p.bounds):
+		p.advisedAfterPass = true
+		return wrap(i18n.Text(requiredPassed))
+	case !p.advised:
+		p.advised = true
+		return adviseFasterTest(soFar, p.bounds)
+	}
+	return ""
 }
 
 // adviseFasterTest lists only the remedies that apply to this test.

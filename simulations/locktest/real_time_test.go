@@ -11,6 +11,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/testlevel"
 )
 
@@ -74,5 +75,34 @@ func TestExploreWithoutATimeout(t *testing.T) {
 		"Sample must be positive", "--- FAIL: TestChild/invalid",
 	} {
 		require.Contains(t, output, text)
+	}
+}
+
+// adviceDuring returns the result of an exploration that is treated as slow from
+// the start, and each piece of advice with the number of runs before it.
+func adviceDuring(t *testing.T, options ...Option) (appcheck.Result, map[string]int) {
+	p, runsBefore := newProgress(nil, t.Name(), boundsOf(options...)), map[string]int{}
+	p.began = p.began.Add(-adviceAfter)
+	program := func(run *appcheck.Run) { takeSteps(3)(&Run{run}) }
+	result, err := appcheck.ExploreObserved(t, program, p.bounds, func(soFar appcheck.Result) {
+		if advice := p.nextAdvice(soFar); advice != "" {
+			runsBefore[advice] = soFar.Runs
+		}
+	})
+	require.NoError(t, err)
+	return result, runsBefore
+}
+
+func TestAdviceAfterTheRequiredRunsKeepsThemAll(t *testing.T) {
+	advice := wrap(requiredPassed)
+	all, runsBefore := adviceDuring(t)
+	require.Contains(t, advice, "locktest.Preemptions(2)")
+	required, _ := adviceDuring(t, Preemptions(2))
+	require.Equal(t, required.Runs, runsBefore[advice])
+	require.Less(t, required.Runs, all.Runs)
+
+	for _, limit := range []int{1, 2, 3} { // with a limit, every run is required
+		_, runsBefore := adviceDuring(t, Preemptions(limit))
+		require.NotContains(t, runsBefore, advice)
 	}
 }

@@ -144,6 +144,9 @@ func (r Result) Covers(bounds Bounds) bool {
 	return !r.Stopped || (bounds.Sample == 0 && bounds.satisfiedBy(r.Preemptions))
 }
 
+// OnlyOptionalRunsLeft reports whether an exploration that is still running has tried all the runs that its bounds require.
+func (r Result) OnlyOptionalRunsLeft(bounds Bounds) bool { return bounds.satisfiedBy(r.Preemptions) }
+
 // satisfiedBy reports whether the runs with more preemptions are optional.
 func (b Bounds) satisfiedBy(preemptions int) bool {
 	return b.Preemptions == Unlimited && preemptions >= requiredPreemptions
