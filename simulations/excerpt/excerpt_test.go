@@ -3,6 +3,7 @@ package excerpt
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -45,10 +46,13 @@ func TestWithoutCommentsInLua(t *testing.T) {
 	}
 }
 
-// On Windows, the path of every root has a colon.
+// On Windows, the path of every root has a colon after the drive letter, but a folder's name must not have one.
 func TestSourceInAFolderWithAColon(t *testing.T) {
-	root := filepath.Join(t.TempDir(), "C:")
-	require.NoError(t, os.Mkdir(root, 0o700))
+	root := t.TempDir()
+	if runtime.GOOS != "windows" {
+		root = filepath.Join(root, "C:")
+		require.NoError(t, os.Mkdir(root, 0o700))
+	}
 	require.NoError(t, os.WriteFile(filepath.Join(root, "a.go"), []byte("package a\n\nfunc f() {}\n"), 0o600))
 	code, err := Source(root, "a.go:f")
 	require.NoError(t, err)
