@@ -12,7 +12,7 @@
 // that points to a clone of the lab. If your team hosts a copy, you can point
 // to that instead and skip the clone:
 //
-//	go mod edit -require=redislocklab@v0.0.0 -replace=redislocklab=git.example.com/team/redislocklab@main
+//	go mod edit '-require=redislocklab@v0.0.0' '-replace=redislocklab=git.example.com/team/redislocklab@main'
 //
 // A go.work file and go mod vendor also work. Go compiles the lab with your
 // project's version of go-redis.
