@@ -12,8 +12,10 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/contract"
 	"redislocklab/simulations/realredis"
 	setnx "redislocklab/stage1_setnx"
+	lua "redislocklab/stage3_lua"
 	renewal "redislocklab/stage5_renewal"
 )
 
@@ -77,6 +79,15 @@ func TestDocumentedFlushGivesTwoHolders(t *testing.T) {
 	})
 	require.ErrorIs(t, err, renewal.ErrLost)
 	require.ErrorContains(t, err, "the key was gone")
+}
+
+func TestDocumentedFlushShowsAtUnlockWithoutRenewals(t *testing.T) {
+	t.Parallel()
+	client, ctx := autoClose(t, realredis.Start(t).Client()), t.Context()
+	lock := lua.New(client, "order")
+	require.True(t, contract.Takes(t, lock, time.Minute))
+	require.NoError(t, client.Do(ctx, documented(t, "`(FLUSH.*?)`")).Err())
+	require.ErrorIs(t, lock.Unlock(ctx), lua.ErrNotHeld)
 }
 
 // A client that hasn't heard of the failover yet acquires a lock on the old primary.
