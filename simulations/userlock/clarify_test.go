@@ -61,6 +61,7 @@ func TestAdviceAboutTheWatchdogsContextFitsTheWorstRun(t *testing.T) {
 	}{
 		{resultOf(t, bound, "work-after-wait", ""), "WithoutCancel"},
 		{resultOf(t, bound, "", "AtB", judge.Exclusion), "WithoutCancel"}, // the explorer finds the same bug
+		{resultOf(t, "tells", "", "AtB", judge.Told), "WithoutCancel"},
 		{resultOf(t, bound, "", "AstBA", judge.Exclusion), "make stage5"}, // no watchdog could have renewed during this pause
 		{resultOf(t, bound+"; plain delete", "misdelete", ""), "make stage2"},
 		{resultOf(t, "plain delete", "", "AAtBA", judge.OwnerOnly), "make stage2"}, // here, the lease expires without a pause

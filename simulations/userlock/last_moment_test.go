@@ -75,6 +75,9 @@ func TestLastMomentAllowsATakeoverAfterTheRequestedLease(t *testing.T) {
 }
 
 func TestExcusedTakeoverIsNamedAsNotTested(t *testing.T) {
+	reliesOnTTL := func(c Conclusion) bool {
+		return strings.Contains(strings.Join(c.NotTested, " "), "only on the TTL that they asked for")
+	}
 	for lock, excused := range map[string]bool{
 		"margin; takes over in the last second":         true,
 		"twice; deletes in the last second":             true,
@@ -84,7 +87,14 @@ func TestExcusedTakeoverIsNamedAsNotTested(t *testing.T) {
 		"margin":                                        false,
 		"":                                              false,
 	} {
-		c := Judged{Findings: []Finding{lastMomentOf(t, lock)}}.Conclude(Lock{})
-		require.Equal(t, excused, strings.Contains(strings.Join(c.NotTested, " "), "only on the TTL that they asked for"), lock)
+		c := Judged{Lease: "The lease is longer.", Findings: []Finding{lastMomentOf(t, lock)}}.Conclude(Lock{})
+		require.Equal(t, excused, reliesOnTTL(c), lock)
+		require.Equal(t, !excused, strings.Contains(strings.Join(c.Assumptions, " "), "Callers know this lease"), lock)
 	}
+
+	// If the lock is broken, callers may not be able to rely on the TTL either.
+	excused, broken := lastMomentOf(t, "margin; takes over in the last second"), resultOf(t, "plain delete", "misdelete", "")
+	c := Judged{Promises: only(judge.OwnerOnly), Findings: []Finding{excused, broken}}.Conclude(Lock{})
+	require.Equal(t, verdict.Broken, c.Verdict)
+	require.False(t, reliesOnTTL(c))
 }

@@ -96,9 +96,9 @@ func (c Conclusion) notTested() (sentences []string) {
 	if c.Unseen != "" {
 		sentences = append(sentences, c.Unseen)
 	}
-	if f, _ := c.race(races.LastMoment.Name); f.Cause == cause.TakeoverExcused {
+	if c.Verdict == verdict.Holds && c.excusesTakeover() {
 		sentences = append(sentences, i18n.Text("Whether a takeover is safe. Another process can take the key over before it expires, "+
-			"so callers can rely only on the TTL that they asked for, not on the longer lease."))
+			"so callers can rely only on the TTL that they asked for, even though the key lasts longer."))
 	}
 	if c.Verdict == verdict.Holds && c.Renews != nil && !c.selected && !slices.Contains(c.Promises, judge.Told) {
 		sentences = append(sentences, i18n.Text("Whether the watchdog continues after a failed renewal."))
@@ -134,6 +134,12 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Sprintf("Not run (%s): %s.", strings.Join(names[reason], ", "), reason))
 	}
 	return sentences
+}
+
+// excusesTakeover reports whether the lock has passed last-moment although its key can be taken over.
+func (c Conclusion) excusesTakeover() bool {
+	f, _ := c.race(races.LastMoment.Name)
+	return f.Cause == cause.TakeoverExcused
 }
 
 // racesNotPlayed names the races that have no result although the lock has the methods for them, for each reason.
@@ -185,7 +191,7 @@ func (c Conclusion) assumptions() []string {
 		i18n.Sprintf("The client gives up on a command after %s. With a longer read timeout, or none, calls can take longer.", sim.DefaultReadTimeout),
 		i18n.Text("All clocks run at the same speed, and Redis does not lose the key."),
 	}
-	if c.Lease != "" {
+	if c.Lease != "" && !c.excusesTakeover() { // otherwise, callers must not rely on that lease
 		sentences = append(sentences, c.Lease, i18n.Text("Callers know this lease. The timing of the races is scaled to match it."))
 	}
 	if slices.Equal(c.Renews, []string{"Lock"}) {

@@ -78,9 +78,10 @@ const (
 	OtherPromise     Cause = "other-promise"      // every run breaks one that PROMISES omits
 )
 
-// TakeoverExcused is the cause of a pass in last-moment, if another process can take the key over before it expires but
-// not before the requested TTL has passed.
-const TakeoverExcused Cause = "takeover-excused"
+// What limits the pass of a race.
+const (
+	TakeoverExcused Cause = "takeover-excused" // another process can take the key over, but only after the requested TTL
+)
 
 // Why an exercise is not built.
 const (
