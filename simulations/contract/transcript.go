@@ -191,10 +191,9 @@ func (t *transcript) recordCommands(process string, client redis.UniversalClient
 	}))
 }
 
-// isUnsuccessful reports whether the reply is an error, nil, 0 or false. From PUBLISH, 0 only means that no process waits.
+// isUnsuccessful reports whether the reply is an error, nil or 0. From PUBLISH, 0 only means that no process waits.
 func isUnsuccessful(cmd redis.Cmder, err error) bool {
-	reply := describeReply(cmd, err)
-	return err != nil || reply == "false" || (reply == "0" && cmd.Name() != "publish")
+	return err != nil || (describeReply(cmd, err) == "0" && cmd.Name() != "publish")
 }
 
 // describeCommand names the arguments of a script as Lua does.

@@ -70,12 +70,13 @@ var lateMistakes = []answer{
 	afterStep3("stop returns another error", "the contract", "", edit{"body stop", "w.cancel(ErrNotHeld)\n<-w.done\nreturn w.ctx.Err()\n"}),
 	afterStep3("a release that deletes nothing", "the contract", "", anyCause, edit{"redis.call('DEL', KEYS[1])", "1"}),
 	afterStep3("a release that deletes the key but replies 0", "the contract", "", edit{"return redis.call('DEL'", "redis.call('DEL'"}),
+	{exercise: 4, name: "a misread reply in a lock without a watchdog", solved: true, breaks: "the contract", edits: []edit{{"deleted == 0", "deleted != 0"}}},
 
 	afterStep3("a timer that is never reset", "the rules of step 1", "move the timer", neverReset),
 	afterStep3("a timer that counts from SET", "the rules of step 1", "move the timer", edit{"\t\tsent = time.Now()\n", ""}),
 	afterStep3("a new timer next to the old one", "the rules of step 1", "move the timer",
 		edit{resetTimer, "defer time.AfterFunc(timeLeft(sent, ttl), func() { w.cancel(ErrLost) }).Stop()"}),
-	afterStep3("a success taken for a loss", "the contract", "", edit{"extended == 0", "extended == 1"}),
+	afterStep3("a timer that is reset to a part of the lease", "the rules of step 1", "", edit{resetTimer, "expiry.Reset(ttl / 4)"}),
 	afterStep3("a renewal that extends nothing", "the rules of step 1", "", neverReset, edit{"redis.call('PEXPIRE', KEYS[1], ARGV[2])", "1"}),
 	afterStep3("a successful renewal that replies nil", "the rules of step 1", "", edit{renewalsEnd, "redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend"}),
 

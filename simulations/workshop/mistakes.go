@@ -48,10 +48,10 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		return i18n.Text("A timer must cancel Context when 99 percent of the TTL has passed since the last successful SET or renewal was sent. " +
 			"That moment falls between two renewals, so a check after each renewal comes too late.")
 	case f.Cause == cause.TimerNotMoved:
-		return i18n.Text("Context was cancelled although every renewal succeeded, so make each successful renewal move the timer that reports the loss.")
+		return i18n.Text("Context was cancelled although every renewal succeeded. Each successful renewal must move the timer that cancels Context.")
 	case f.Cause == cause.DeniesRelease:
-		return i18n.Text("Unlock returned ErrNotHeld although the release deleted the key, " +
-			"so look at what the watchdog's stop method returns: it must be nil unless the lock was lost.")
+		return i18n.Text("Unlock returned ErrNotHeld although the release deleted the key. " +
+			"Look at what the watchdog's stop method returns, which must be nil unless the lock was lost, and at how Unlock reads the release's reply.")
 	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. End the script with return 0.")
 	case f.Cause == cause.ReturnsNil:
