@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/peers"
 )
@@ -24,8 +25,9 @@ type results struct {
 
 // String returns all tables.
 func (r results) String() string {
+	header := machine(r.redis)
 	return strings.Join([]string{
-		strings.Join(machine(r.redis), "\n") + "\n",
+		drawing.Fill(80, header[0]) + strings.Join(header[1:], "\n") + "\n", // a processor can have a long name
 		"Lock and unlock, without contention.\n\n" + r.aloneTable().String(),
 		"From a release to the next holder, with a constant number of waiters.\n\n" + r.handoffTable().String(),
 		fmt.Sprintf("A thousand locks held by one process, with a TTL of %s.\n\n", r.lease) + r.heldTable().String(),
