@@ -60,9 +60,10 @@ hint%:          lab ; @$(run-lab)
 watch%:         lab ; @$(run-lab)
 compare%:       lab ; @$(run-lab)
 reset%:         lab ; @$(run-lab)
+carry%:         lab ; @$(run-lab)
 
 # A shell does not complete patterns, so these lines name the targets.
-stage0 stage1 stage2 stage3 stage4 stage5 diff2 diff3 diff4 diff5:
+stage0 stage1 stage2 stage3 stage4 stage5 diff2 diff3 diff4 diff5 carry2 carry3 carry4 carry5:
 $(foreach a-verb,exercise hint watch compare reset,$(addprefix $(a-verb),1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16)):
 
 # The lab suggests the right goal for a typing mistake.

@@ -76,6 +76,11 @@ var table = []Command{
 		Source:   Clone,
 		Examples: []Example{{Args: []string{"1"}, Help: i18n.Mark("start over and back up your files"), inCourse: true}},
 	}, {
+		Group: exercises, Name: "carry", Target: "carry%", Args: []Arg{inTarget}, Required: 1, Endless: true,
+		Source:   Clone,
+		Busy:     i18n.Mark("building and testing your lock"),
+		Examples: []Example{{Args: []string{"4"}, Help: i18n.Mark("start exercise 4 from your lock")}},
+	}, {
 		Group: exercises, Name: "progress", Target: "progress", Endless: true,
 		Source:   Clone,
 		Busy:     i18n.Mark("building and testing your locks"),

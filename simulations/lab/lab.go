@@ -9,8 +9,9 @@
 // make next shows a lesson up to its question, then checks the exercise, and then shows the rest of the lesson. It leaves out
 // the optional exercises, does not stop at one that is solved, and repeats a part that the reader has quit with q.
 //
-// When one of the exercises 1 to 4 is solved, make next copies its files to the next one, with the new task at the top. It does
-// so only if that exercise is still its starter, and names the files that it replaces or removes.
+// When exercise 1 or 2 is solved, make next copies its files to the next one, with the new task at the top. It does
+// so only if that exercise is still its starter, and names the files that it replaces or removes. Exercises 4 and 5 keep
+// their starters, which have a skeleton, unless the reader asks for the same copy with make carry4 or make carry5.
 //
 // The task of the last lesson is a test and a fix. seats.go checks both with go test, and next_own.go prints the result.
 //
@@ -87,6 +88,7 @@ var run = map[string]func(l *Lab, args arguments) error{
 	"watch":    (*Lab).watch,
 	"compare":  (*Lab).compare,
 	"reset":    (*Lab).reset,
+	"carry":    (*Lab).carry,
 	"progress": (*Lab).progress,
 
 	"race":   (*Lab).race,

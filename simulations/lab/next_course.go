@@ -167,17 +167,22 @@ func (l *Lab) checkCommand(e workshop.Exercise) string {
 
 // wayOnFrom is usualWayOn, but leads to make next if that would check e, and so show what follows it.
 func (l *Lab) wayOnFrom(e workshop.Exercise) wayOn {
+	if l.courseIsAt(e) {
+		return wayOn{next: commands.Make("next")}
+	}
+	return usualWayOn(e)
+}
+
+// courseIsAt reports whether make next continues with e or with the lesson before it.
+func (l *Lab) courseIsAt(e workshop.Exercise) bool {
 	stops, _, err := l.findPlace("")
 	if err != nil || len(stops) == 1 {
-		return usualWayOn(e)
+		return false
 	}
 	if stops[0].exercise == nil { // a lesson leads to its exercise
 		stops = stops[1:]
 	}
-	if stops[0].name == exerciseStop(e) {
-		return wayOn{next: commands.Make("next")}
-	}
-	return usualWayOn(e)
+	return stops[0].name == exerciseStop(e)
 }
 
 // bookmarkFile is in the top folder, and git ignores it.

@@ -1,15 +1,12 @@
 package lab
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -43,7 +40,7 @@ func (v *visit) beginExercise() (ending string, err error) {
 			return v.afterPass(judged.Files)
 		}
 	}
-	ending, err = v.introduce(e)
+	ending, err = v.introduce(e, changed)
 	if err != nil {
 		return "", err
 	}
@@ -62,7 +59,7 @@ func (v *visit) joinAtExercise(lines int) (ending string, err error) {
 	if changed {
 		return v.checkExercise(lines)
 	}
-	return v.introduce(e)
+	return v.introduce(e, false)
 }
 
 func (v *visit) judgeExercise(e workshop.Exercise) (userlock.Judged, error) {
@@ -70,8 +67,9 @@ func (v *visit) judgeExercise(e workshop.Exercise) (userlock.Judged, error) {
 	return v.check(e, workshop.Request{})
 }
 
-// introduce prints the task of an exercise, and returns the sentence that names its file.
-func (v *visit) introduce(e workshop.Exercise) (ending string, err error) {
+// introduce prints the task of an exercise, and returns the sentence that names its file. changed says whether the
+// reader has already worked on it.
+func (v *visit) introduce(e workshop.Exercise, changed bool) (ending string, err error) {
 	task, err := v.exerciseTask(e)
 	if err != nil {
 		return "", err
@@ -80,6 +78,10 @@ func (v *visit) introduce(e workshop.Exercise) (ending string, err error) {
 	if e.IsHandler() && v.unsaved == nil {
 		ending = i18n.Sprintf("Your turn: find the bug in `%s`. To see a failing run, and later to test your fix: `%s`",
 			v.editedFile(e), v.command())
+	}
+	if hasSkeleton(e) && !changed {
+		ending = i18n.Sprintf("The file has a skeleton with TODOs. To continue with your own lock from exercise %d instead, first run `%s`.",
+			e.Number-1, carryCommand(e)) + "\n\n" + ending
 	}
 	task = optionalBefore(e) + strings.TrimSpace(task) + "\n"
 	if v.pager != nil && !v.pager.Fits(markdown.Render(task+"\n"+ending, false)) {
@@ -165,44 +167,11 @@ func (v *visit) afterPass(solved userlock.Files) (ending string, err error) {
 	if err := v.printSections(solution); err != nil || v.hasQuit() {
 		return "", err
 	}
-	if following := v.stops[2].exercise; following != nil && !following.IsHandler() {
-		carried, err := v.carry(here, solved, *following)
-		if err != nil {
-			return "", err
-		}
-		ending = carried + "\n\n"
+	if following := v.stops[2].exercise; following != nil && continuesLock(*following) && !hasSkeleton(*following) {
+		outcome, _ := v.copyLock(e, solved, *following) // the course also works without the copy
+		ending = outcome + "\n\n"
 	}
 	return ending + v.endLesson(), nil
-}
-
-// carry copies the lock that solves the exercise of a stop to the next one, if it may, and says what it has done.
-func (l *Lab) carry(from stop, solved userlock.Files, to workshop.Exercise) (string, error) {
-	before, err := to.ReaderFiles(l.Root)
-	if err != nil {
-		return "", err
-	}
-	err = from.exercise.Carry(l.Root, solved, to)
-	if errors.Is(err, workshop.ErrChanged) {
-		return i18n.Sprintf("You have already worked on exercise %d, so this lock was not copied there.", to.Number), nil
-	} else if err != nil { // the course also works without the copy
-		return i18n.Sprintf("Your lock could not be copied to `%s`: %s.", l.path(to.Folder), reasonOf(err)), nil
-	}
-	after, err := to.ReaderFiles(l.Root)
-	message := i18n.Mark("Your lock was copied to `%s`, so you can keep building on it. If you prefer exercise %d's starter, `%s` restores it.")
-	if to.Steps != nil {
-		message = i18n.Mark("Your lock was copied to `%s`, so you can keep building on it. " +
-			"Exercise %d's starter is the easier way, because it has a skeleton with TODOs. `%s` restores it.")
-	}
-	text := fmt.Sprintf(i18n.Lookup(message), l.path(to.Folder), to.Number, commands.Make("reset", fmt.Sprint(to.Number))) + "\n\n"
-	for _, name := range slices.Sorted(maps.Keys(before)) {
-		file := l.path(to.Folder + "/" + name)
-		if now, exists := after[name]; !exists {
-			text += "- " + i18n.Sprintf("removed: `%s`", file) + "\n"
-		} else if !bytes.Equal(now, before[name]) {
-			text += "- " + i18n.Sprintf("replaced: `%s`", file) + "\n"
-		}
-	}
-	return text, err
 }
 
 // reasonOf returns why a file could not be written, without the name of a temporary file.

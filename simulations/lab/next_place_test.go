@@ -1,7 +1,6 @@
 package lab
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -46,7 +45,7 @@ func TestJumpGoesPastSolvedExercises(t *testing.T) {
 	require.NoError(t, bookmark{next: "exercise 5"}.save(l.Root))
 	text := l.jump("3")
 	require.Regexp(t, `(?s)STAGE=0.*STAGE=5.*BROKEN.*Exercise 3 is solved.*\nSummary\n`, text)
-	require.Regexp(t, `replaced: stage4_blocking.exercise.lock.go\n`, text)
+	require.NotContains(t, text, "copied")
 	require.NotContains(t, text, "Your turn")
 	require.Equal(t, "lesson 4", readBookmark(l.Root).next)
 
@@ -63,15 +62,7 @@ func TestStricterCheckKeepsTheFilesAndThePlace(t *testing.T) {
 	l := newLearner(t, newLab(t))
 	l.solve(2)
 	l.solve(3)
-	files := func() (all []userlock.Files) {
-		for _, e := range workshop.All() {
-			files, err := e.ReaderFiles(l.Root)
-			require.NoError(t, err)
-			all = append(all, files)
-		}
-		return all
-	}
-	before := files()
+	before := l.files()
 	rejectAll := func(e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {
 		judged, err := l.check(e, request)
 		judged.Findings = []userlock.Finding{{Step: "check", Verdict: verdict.Broken, Rule: "a new rule"}}
@@ -91,19 +82,8 @@ func TestStricterCheckKeepsTheFilesAndThePlace(t *testing.T) {
 		require.ErrorIs(t, l.goOn("", rejectAll), c.err, c.place)
 		require.Equal(t, c.err != nil, strings.Contains(l.out.String(), "a new rule"), c.place)
 		require.Equal(t, c.after, readBookmark(l.Root).next)
-		require.Equal(t, before, files())
+		require.Equal(t, before, l.files())
 	}
-}
-
-func TestCarryNamesTheFilesThatItChanges(t *testing.T) {
-	testlevel.Long(t)
-	l := newLearner(t, newLab(t))
-	from, to := workshop.All()[2], workshop.All()[3]
-	withoutScript, err := from.Starter(l.Root)
-	require.NoError(t, err)
-	text, err := l.carry(stop{exercise: &from}, withoutScript, to)
-	require.NoError(t, err)
-	require.Regexp(t, `replaced: .*lock.go.\n- removed: .*unlock.lua.\n$`, text)
 }
 
 func TestFailedCarryDoesNotBlockTheCourse(t *testing.T) {
@@ -116,6 +96,7 @@ func TestFailedCarryDoesNotBlockTheCourse(t *testing.T) {
 	require.NoError(t, os.Mkdir(filepath.Join(to, "note"), 0o755)) // unlike a read-only folder, this also stops root
 	require.Contains(t, l.next(nil), "Your lock could not be copied")
 	require.Equal(t, "lesson 2", readBookmark(l.Root).next)
+	require.Contains(t, l.carryInto("2", exitStatus(1)), "Your lock could not be copied")
 }
 
 func TestPassLeadsToMakeNextIfThatGoesOnThere(t *testing.T) {
@@ -238,16 +219,4 @@ func TestLostBookmarkSkipsNoLesson(t *testing.T) {
 	require.Contains(t, l.next(nil), want)
 	require.NoError(t, os.WriteFile(file, []byte("damaged"), 0o644))
 	require.Contains(t, l.next(nil), want)
-}
-
-func TestCarryOffersTheSkeletonOfTheLongExercises(t *testing.T) {
-	l, all := newLearner(t, newLab(t)), workshop.Exercises()
-	for i, to := range all[1:5] {
-		solved, err := all[i].Solution(l.Root)
-		require.NoError(t, err)
-		text, err := l.carry(stop{exercise: &all[i]}, solved, to)
-		require.NoError(t, err)
-		require.Contains(t, text, fmt.Sprint("make reset", to.Number))
-		require.Equal(t, to.Number >= 4, strings.Contains(text, "skeleton with TODOs"), text)
-	}
 }

@@ -124,7 +124,8 @@ func TestNextLeadsThroughTheCourse(t *testing.T) {
 			}
 			require.Contains(t, last, e.Folder+"/"+e.File())
 			require.Equal(t, e.Number == 10 || e.Number == 14, strings.Contains(last, "progress"), "a gap in the numbers is explained")
-			require.Equal(t, e.Number > 1 && !e.IsHandler(), l.changed(e.Number), "the lock is carried to exercise %d", e.Number)
+			require.Equal(t, e.Number == 2 || e.Number == 3, l.changed(e.Number), "the lock is carried to exercise %d", e.Number)
+			require.Equal(t, e.Number == 4 || e.Number == 5, strings.Contains(last, carryCommand(e)), last)
 			require.NotRegexp(t, solution, last+l.next(exitStatus(1)))
 			l.solve(e.Number)
 			last = l.next(nil)
@@ -169,7 +170,8 @@ func TestNextFindsThePlace(t *testing.T) {
 		l.solve(number)
 	}
 	require.Equal(t, []int{3}, checksWith("next: exercise 99\nother: x\n", nil))
-	require.True(t, l.changed(4))
+	require.Equal(t, "lesson 4", readBookmark(l.Root).next)
+	require.False(t, l.changed(4))
 }
 
 // These bookmarks are from the time when the course had all exercises of the shop, and ended with them.

@@ -78,7 +78,7 @@ func hintSteps(exercise, steps int, further [][]edit) (edits []edit) {
 }
 
 // followHints returns a reader's file after each step of each exercise from first to last. The reader begins with a starter,
-// and make next carries their lock from there.
+// and carries their lock from there.
 func followHints(t *testing.T, first, last int) (all []answer) {
 	var carried userlock.Files
 	for n := first; n <= last; n++ {
