@@ -127,6 +127,10 @@ func TestAShippedScriptDoesNotReplaceTheReadersWithoutAWord(t *testing.T) {
 		write(e, "lock.go.starter", string(files["lock.go"]))
 		write(previous, "unlock.lua", "return 0")
 		require.Empty(t, warning(), "the starter")
+		write(e, "lock.go", string(files["lock.go"])+"// edited\n")
+		require.Empty(t, warning(), "the reader has begun from the starter")
+		write(e, "lock.go", string(taskComment.Find(starter(t, number-1)))+embedding)
+		require.NotEmpty(t, warning(), "a copy of the previous exercise")
 
 		write(e, "lock.go", "package exercise")
 		require.Empty(t, warning(), "no script is embedded")

@@ -152,6 +152,9 @@ func (e Exercise) shippedScript(root string, files userlock.Files) string {
 	if !bytes.Equal(saved, files[e.File()]) { // these are not the reader's files
 		return ""
 	}
+	if bytes.HasPrefix(taskComment.Find(saved), fmt.Appendf(nil, "// Exercise %d:", e.Number)) { // a copy would have the previous task
+		return ""
+	}
 	previous := all[i-1]
 	scripts, _ := readFiles(previous.path(root, ""), func(name string) bool { return filepath.Ext(name) == ".lua" })
 	for _, name := range slices.Sorted(maps.Keys(scripts)) {
