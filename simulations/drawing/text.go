@@ -3,19 +3,19 @@ package drawing
 import (
 	"fmt"
 	"math"
+	"regexp"
 	"strings"
 	"unicode"
 
 	"redislocklab/simulations/internal/i18n"
 )
 
+var listMarker = regexp.MustCompile(`^(-|\d\.) `)
+
 // Fill breaks a paragraph into lines of at most limit columns. The lines of a list item are indented
 // below its text.
 func Fill(limit int, paragraph string) string {
-	indent := ""
-	if strings.HasPrefix(paragraph, "- ") {
-		indent = "  "
-	}
+	indent := strings.Repeat(" ", len(listMarker.FindString(paragraph)))
 	text, width := "", 0
 	for _, word := range strings.Fields(paragraph) {
 		space := " "

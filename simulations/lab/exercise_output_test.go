@@ -170,3 +170,16 @@ func TestExerciseOnLocksShowsNoWrites(t *testing.T) {
 	run[3].Against = 3
 	require.Len(t, withoutWrites(run), 3, "a write that is part of the conflict stays")
 }
+
+func TestTaskNumbersTheStepsThatResultsName(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		for _, e := range workshop.Exercises()[3:5] {
+			text := lab.taskAbove(exerciseView{Exercise: e, withTask: true}, false)
+			steps := ""
+			for i := range e.Steps {
+				steps += fmt.Sprintf(`%d\. .+\n(   \S.*\n)*`, i+1)
+			}
+			require.Regexp(t, `\n\n`+steps+`\n.+\n\n- `, text, "the other rules keep their bullets")
+		}
+	})
+}

@@ -22,6 +22,7 @@ var (
 	inlineCode   = regexp.MustCompile("`[^`]+`")
 	languageLink = regexp.MustCompile(`^\[(English|中文)\]\(.*\)$`) // to the same page in another language
 	comment      = regexp.MustCompile(`^<!--.*-->$`)
+	numberedItem = regexp.MustCompile(`^\d\. `)
 	emptyLines   = regexp.MustCompile(`\n{3,}`)
 )
 
@@ -42,7 +43,7 @@ func Render(markdown string, c Colours) string {
 	}
 	for line := range strings.Lines(markdown) {
 		line = strings.TrimRight(line, "\n")
-		endsParagraph := line == "" || strings.ContainsAny(line[:1], "<#-") || strings.HasPrefix(line, "```")
+		endsParagraph := line == "" || strings.ContainsAny(line[:1], "<#-") || numberedItem.MatchString(line) || strings.HasPrefix(line, "```")
 		if fence == "" && endsParagraph {
 			flush()
 		}

@@ -110,8 +110,12 @@ func (e Exercise) Task(root string) (string, error) {
 		if block.Rules == nil {
 			text += i18n.Lookup(block.Paragraph) + "\n"
 		}
-		for _, rule := range block.Rules {
-			text += "- " + i18n.Lookup(rule) + "\n"
+		for i, rule := range block.Rules {
+			marker := "- "
+			if block.Numbered {
+				marker = fmt.Sprintf("%d. ", i+1)
+			}
+			text += marker + i18n.Lookup(rule) + "\n"
 		}
 		text += "\n"
 	}

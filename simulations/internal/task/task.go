@@ -10,6 +10,7 @@ import (
 type Block struct {
 	Paragraph string
 	Rules     []string
+	Numbered  bool // the rules are the steps of the exercise
 }
 
 // Parse returns the blocks that follow the title.
@@ -28,7 +29,7 @@ func Parse(starter []byte) (blocks []Block) {
 			for _, item := range list.Items {
 				rules = append(rules, oneLine(item.Content...))
 			}
-			blocks = append(blocks, Block{Rules: rules})
+			blocks = append(blocks, Block{Rules: rules, Numbered: list.Items[0].Number != ""})
 		} else if i > 0 {
 			blocks = append(blocks, Block{Paragraph: oneLine(block)})
 		}
