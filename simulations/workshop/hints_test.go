@@ -110,8 +110,15 @@ func TestThirdHintsWorkAsPrinted(t *testing.T) {
 	testlevel.Long(t)
 	checkAnswers(t, slices.Concat(
 		followHints(t, 1, 5), followHints(t, 2, 2), followHints(t, 3, 5), followHints(t, 4, 5), followHints(t, 5, 5),
-		[]answer{selfCompareHint(t)}, paymentHints(),
+		[]answer{selfCompareHint(t), publishAfterOwnFirstStep}, paymentHints(),
 	))
+}
+
+// A reader who solved step 1 without the hint may have removed the cancellation only for the release.
+var publishAfterOwnFirstStep = answer{
+	exercise: 4, name: "step 2, while Unlock's context can be cancelled",
+	edits: append(hintSteps(4, 2, nil),
+		edit{"ctx = context.WithoutCancel(ctx)", ""}, edit{"l.release(ctx,", "l.release(context.WithoutCancel(ctx),"}),
 }
 
 // selfCompareHint returns exercise 6's lock after the third hint, whose inline code consists of pairs of old and new text.
