@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"errors"
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
@@ -13,6 +14,7 @@ func RenewalRules() []Rule {
 		{"renewal: only our key", i18n.Mark("A renewal changes the key only if it still has our token. One script must compare and renew."), Convention, (*ruleTest).renewsOnlyItsKey},
 		{"renewal: every third of the TTL", i18n.Mark("Every third of the TTL, the watchdog resets the key's TTL. That leaves time to try again after a failed renewal."), General, (*ruleTest).renewsEveryThird},
 		{"renewal: stops before the release", i18n.Mark("Unlock first cancels Context with cause ErrNotHeld, and only then deletes the key."), Convention, (*ruleTest).stopsBeforeRelease},
+		{"renewal: does not block Unlock", i18n.Mark("Unlock works even if a renewal is due or running. The watchdog must not need a mutex that Unlock holds while it waits for the watchdog."), General, (*ruleTest).unlockMeetsRenewal},
 		{"renewal: occasional failures", i18n.Mark("If a renewal fails and the next one succeeds, the lock is not lost, however often that happens."), General, (*ruleTest).occasionalFailures},
 		{"renewal: lost while the key exists", i18n.Mark("The lock is lost once 99 percent of the TTL has passed without a renewal. After a loss, Unlock returns ErrLost, even if it deletes the key."), Convention, (*ruleTest).lostWhileKeyExists},
 	}
@@ -60,6 +62,30 @@ func (rt *ruleTest) stopsBeforeRelease() {
 		rt.succeeds(promptly, done, "Unlock by the holder") // first, so that the transcript has the command
 		rt.check(cancelled, i18n.Mark("Context while Unlock waits for Redis to reply"), i18n.Text("it to be cancelled"), i18n.Text("a context that is still active"))
 		rt.requireEnded(held, rt.errs.NotHeld, "after Unlock")
+	}
+}
+
+// unlockMeetsRenewal calls Unlock while a slow renewal makes the next one overdue, and then just as a renewal is due. Chance
+// decides whether the watchdog first sees its timer or the cancellation, so the test repeats both many times.
+func (rt *ruleTest) unlockMeetsRenewal() {
+	const attempts = 40
+	what := i18n.Mark("Unlock while a renewal is due")
+	p := rt.process()
+	for _, work := range []time.Duration{untilRenewal, lease / 3} {
+		for range attempts {
+			rt.transcript.forget(p.letter)
+			rt.mustLock(p, lease)
+			reply := p.wire.HoldReply()
+			time.AfterFunc(work+time.Millisecond, reply.Go)
+			done := async(func() error {
+				time.Sleep(work)
+				return p.Unlock(rt.ctx)
+			})
+			time.Sleep(work)
+			if err := rt.await(lease, done, what); !errors.Is(err, rt.errs.Lost) { // other rules check the loss
+				rt.noError(err, what)
+			}
+		}
 	}
 }
 

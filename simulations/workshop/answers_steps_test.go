@@ -99,6 +99,23 @@ func afterStep3(name, breaks, advice string, edits ...edit) answer {
 	return answer{exercise: 5, name: name, breaks: breaks, advice: advice, edits: slices.Concat(thirdHintOf5, edits)}
 }
 
+// sharedMutex has watchdogs that need the mutex which Unlock holds while it waits for them.
+var sharedMutex = []answer{
+	needsMutex("before a renewal", "", mutexBeforeRenewal),
+	needsMutex("after time.After", "", mutexBeforeRenewal, edit{"<-ticker.C", "<-time.After(time.Until(sent.Add(ttl / 3)))"}),
+	needsMutex("after a renewal", "", edit{resetTimer, "l.busy.Lock()\n" + resetTimer + "\nl.busy.Unlock()"}),
+	needsMutex("during a renewal", "still be holding it",
+		edit{"sent = time.Now()", "l.busy.Lock()\nsent = time.Now()"}, edit{"switch {", "l.busy.Unlock()\nswitch {"}),
+}
+
+var mutexBeforeRenewal = edit{"sent = time.Now()", "l.busy.Lock()\nsent = time.Now()\nl.busy.Unlock()"}
+
+func needsMutex(when, advice string, edits ...edit) answer {
+	a := afterStep3("a watchdog that needs Unlock's mutex "+when, "the rules of step 2", advice, edits...)
+	a.rule = "must not need a mutex"
+	return a
+}
+
 // waitingUnlock returns an answer with a correct stop, and a renew that does not notice it between two renewals.
 func waitingUnlock(name string, edits ...edit) answer {
 	return answer{
