@@ -3,6 +3,7 @@ package bubble_test
 import (
 	"context"
 	"net"
+	"sync"
 	"testing"
 	"time"
 
@@ -36,6 +37,10 @@ func TestLeaks(t *testing.T) {
 		{"a goroutine that only sleeps", goroutine, func(t *testing.T, l testLock) {
 			l.nextLine()
 			go time.Sleep(time.Hour)
+		}},
+		{"a WaitGroup's goroutine", goroutine, func(t *testing.T, l testLock) {
+			l.nextLine()
+			new(sync.WaitGroup).Go(func() { select {} })
 		}},
 		{"an AfterFunc that has begun", call, func(t *testing.T, l testLock) {
 			stop := make(chan struct{})
@@ -90,6 +95,14 @@ func TestLeaks(t *testing.T) {
 // New may start a goroutine that serves the whole program. That is no fault, but it cannot be simulated.
 func TestGoroutineStartedByNew(t *testing.T) {
 	requireProblem(t, "leaks_test.go", want{cause.GoroutineOfNew, false, ""}, New)
+	requireProblem(t, "leaks_test.go", want{cause.GoroutineOfNew, false, ""}, withGroup{}.New)
+}
+
+type withGroup struct{}
+
+func (withGroup) New(_ *testing.T, l testLock) {
+	l.nextLine()
+	new(sync.WaitGroup).Go(func() { select {} })
 }
 
 func New(_ *testing.T, l testLock) {

@@ -296,3 +296,13 @@ func TestLaterChildThatEndsEarlyKeepsTheResults(t *testing.T) {
 		require.Contains(t, c.Methods, "TryLock", step)
 	}
 }
+
+func TestPanicInAGroupNamesTheLocksLine(t *testing.T) {
+	for _, group := range []string{"sync.(*WaitGroup).Go", "golang.org/x/sync/errgroup.(*Group).Go"} {
+		dump := "panic: no\n\ngoroutine 7 [running]:\n" +
+			"lock.renew()\n\tlock/lock.go:12 +0x1\n" +
+			group + ".func1()\n\tgroup/group.go:90 +0x1\n" +
+			"created by " + group + " in goroutine 1\n\tgroup/group.go:80 +0x1\n"
+		require.Equal(t, "lock/lock.go:12, in renew", new(executable).explainPanic(dump).at)
+	}
+}

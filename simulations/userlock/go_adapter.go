@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/foreign"
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/stacktrace"
 )
@@ -97,10 +98,10 @@ func (p *executable) explainPanic(dump string) exit {
 	}
 	inCall := calls("answer") && !calls("create")
 	inUse := g.CreatedBy.File != "" || inCall
-	frames := slices.DeleteFunc(slices.Clone(g.Frames), func(f stacktrace.Frame) bool {
-		return f.Function == "panic" || strings.HasPrefix(f.Function, "runtime.") || strings.HasSuffix(f.File, "_lab_runner.go")
+	stack := slices.DeleteFunc(slices.Clone(g.Frames), func(f stacktrace.Frame) bool {
+		return f.Function == "panic" || strings.HasPrefix(f.Function, "runtime.") || frames.IsGroup(f) || strings.HasSuffix(f.File, "_lab_runner.go")
 	})
-	ofLock := slices.DeleteFunc(slices.Clone(frames), func(f stacktrace.Frame) bool {
+	ofLock := slices.DeleteFunc(slices.Clone(stack), func(f stacktrace.Frame) bool {
 		return path.Base(f.File) == filepath.Base(p.named.Program)
 	})
 	switch {
@@ -108,8 +109,8 @@ func (p *executable) explainPanic(dump string) exit {
 		home := path.Dir(ofLock[len(ofLock)-1].File) // of the package that the adapter calls
 		inner := slices.IndexFunc(ofLock, func(f stacktrace.Frame) bool { return path.Dir(f.File) == home })
 		return exit{cause: cause.Fatal, at: p.describe(ofLock[inner]), detail: line}
-	case len(frames) > 0:
-		return exit{cause: cause.ProgramRefused, reason: i18n.Sprintf("the adapter fails at %s: %s", p.describe(frames[0]), line)}
+	case len(stack) > 0:
+		return exit{cause: cause.ProgramRefused, reason: i18n.Sprintf("the adapter fails at %s: %s", p.describe(stack[0]), line)}
 	}
 	return p.notInLock(line)
 }

@@ -42,6 +42,8 @@ var stepByStep = []answer{
 	{exercise: 5, name: "step 1 with a select", breaks: "the rules of step 2", edits: append(slices.Clone(firstStep), wakesAtStop)},
 	{exercise: 5, name: "step 1 with a loop that never ends", breaks: "the rules of step 2", edits: append(slices.Clone(firstStep),
 		edit{"err != nil || n == 0", "err == nil && n < 0"})},
+	{exercise: 5, name: "step 1 with wg.Go", breaks: "the rules of step 2", edits: append(hintSteps(5, 1, nil),
+		edit{"go func() {", "new(sync.WaitGroup).Go(func() {"}, edit{"}()\n\treturn w", "})\n\treturn w"})},
 	{exercise: 5, name: "a renewal without the token check", breaks: "the rules of step 1", rule: "only if it still has our token",
 		edits: append(slices.Clone(firstStep), edit{"if redis.call('GET', KEYS[1]) == ARGV[1] then\nreturn", "if true then return"})},
 	{exercise: 5, name: "a leak that only the contract finds", breaks: "the rules of step 2", crash: "The lock leaves a goroutine behind",

@@ -33,8 +33,9 @@ func InSamePackage(ctx context.Context, client *redis.Client, work func(context.
 
 // WithOwnHelper uses a package that is not a copy of a stage.
 func WithOwnHelper(ctx context.Context, client *redis.Client) {
-	guard.Take(ctx, client) // SET guard
-	guard.Drop(ctx, client) // DEL guard
+	guard.Take(ctx, client)   // SET guard
+	guard.Extend(ctx, client) // EXPIRE guard
+	guard.Drop(ctx, client)   // DEL guard
 }
 
 // Steal stands for a method that the user has written, whose lines matter.

@@ -1,8 +1,9 @@
-// Package guard is a helper that sends one of its commands from a goroutine.
+// Package guard is a helper that sends some of its commands from a goroutine.
 package guard
 
 import (
 	"context"
+	"sync"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -13,6 +14,13 @@ func Take(ctx context.Context, client *redis.Client) {
 	done := make(chan error)
 	go func() { done <- client.SetNX(ctx, "guard", "1", time.Minute).Err() }()
 	<-done
+}
+
+// Extend resets the key's TTL.
+func Extend(ctx context.Context, client *redis.Client) {
+	var wg sync.WaitGroup
+	wg.Go(func() { client.Expire(ctx, "guard", time.Minute) })
+	wg.Wait()
 }
 
 // Drop deletes the key.

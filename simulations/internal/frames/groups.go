@@ -1,0 +1,27 @@
+package frames
+
+import (
+	"slices"
+
+	"redislocklab/simulations/stacktrace"
+)
+
+// IsGroup reports whether a frame belongs to sync.WaitGroup or errgroup, whose Go methods contain their caller's go statement.
+func IsGroup(f stacktrace.Frame) bool {
+	return within(f, "sync.(*WaitGroup).", "golang.org/x/sync/errgroup.")
+}
+
+// PassedToGroup returns the frame of the function that was passed to a group's Go method, if one has started the goroutine.
+// It is the best substitute for the caller of Go, which a stack does not show.
+func PassedToGroup(g stacktrace.Goroutine) (stacktrace.Frame, bool) {
+	if !IsGroup(g.CreatedBy) {
+		return stacktrace.Frame{}, false
+	}
+	for _, f := range slices.Backward(g.Frames) {
+		isGuard := within(f, "reflect.", labFolder+"/foreign/standin.") // see standin.Guard
+		if !IsGroup(f) && !isGuard {
+			return f, true
+		}
+	}
+	return stacktrace.Frame{}, false
+}
