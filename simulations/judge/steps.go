@@ -63,7 +63,20 @@ func (j *Judge) Endless() {
 		}
 	}
 	j.Require(Sound)
+	if driver, ok := j.Driver.(hangFinder); ok && j.Broken() == nil {
+		if h, method := driver.HangingCall(); h != nil {
+			at := max(j.last().At, j.clock().Truncate(time.Second)) // a timeline has no room for "613.333s"
+			j.recordAt(at, h, trace.Event{Kind: trace.Busy, Call: method})
+			j.violate(Sound, trace.EndlessCall, h, 0, i18n.Sprintf("%s's %s never returns", h.Name, method))
+			return
+		}
+	}
 	j.violate(Sound, trace.EndlessCall, nil, 0, i18n.Text("a call never returns or never stops sending commands"))
+}
+
+// hangFinder is a Driver that can tell which call keeps a run from ending. h is nil if it does not know.
+type hangFinder interface {
+	HangingCall() (h *Holder, method string)
 }
 
 // NotReleased reports that all programs have ended, and a TTL has passed since. The lock must be free.

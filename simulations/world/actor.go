@@ -97,6 +97,9 @@ func (a *Actor) InCall() bool { return a.process.InCall() }
 type loggedCall struct {
 	method string
 	result string // "": it has not returned
+
+	began       time.Duration
+	stepsBefore int // that its process had taken by then
 }
 
 // shownCalls is how many calls of a process Calls describes.
@@ -126,15 +129,34 @@ func (w *World) Calls() (lines string) {
 }
 
 // logCall makes a call of the lock, and logs it.
-func (a *Actor) logCall(method string, call func() (result string)) {
+func (a *Actor) logCall(entry loggedCall, call func() (result string)) {
 	mu, calls := &a.world.callsMu, a.world.calls
 	mu.Lock()
-	calls[a] = append(calls[a], loggedCall{method: method})
+	calls[a] = append(calls[a], entry)
 	mu.Unlock()
 	result := call()
 	mu.Lock()
 	calls[a][len(calls[a])-1].result = result
 	mu.Unlock()
+}
+
+// hangingMethod returns the method in which the process hangs, or "". When an endless run is stopped, a call may be open
+// by chance, so it counts only if it has taken far more time or commands than any call needs. Lock may take long, and the
+// judge compares it with its timeout instead.
+func (a *Actor) hangingMethod() string {
+	const tooLong, tooManySteps = 3 * TTL, 100
+	a.world.callsMu.Lock()
+	defer a.world.callsMu.Unlock()
+	calls := a.world.calls[a]
+	if len(calls) == 0 || a.holder.Dead || a.holder.Stopped || a.holder.Waits {
+		return ""
+	}
+	last := calls[len(calls)-1]
+	elapsed, steps := a.world.now()-max(last.began, a.pausedUntil), a.process.StepsTaken()-last.stepsBefore
+	if last.result == "" && (elapsed > a.world.Stretched(tooLong) || steps > tooManySteps) {
+		return last.method
+	}
+	return ""
 }
 
 func resultOf(err error) string {

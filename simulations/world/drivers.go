@@ -59,6 +59,16 @@ func (d stepsDriver) AutoResume(step *sim.Step) bool {
 // ReplyTimeout is zero: the connection breaks at once, so that lost replies take no time.
 func (stepsDriver) ReplyTimeout(redis.Cmder) time.Duration { return 0 }
 
+// HangingCall tells the judge which call keeps the run from ending. h is nil if none is known to.
+func (d stepsDriver) HangingCall() (h *judge.Holder, method string) {
+	for _, a := range d.world.actors {
+		if method := a.hangingMethod(); method != "" {
+			return &a.holder, method
+		}
+	}
+	return nil, ""
+}
+
 // burst counts the replies that a process has received, each as soon as it had sent the command, and each command as
 // soon as it had received the reply before.
 type burst struct {
