@@ -22,7 +22,7 @@ const (
 	onePreemption  = "locktest.Preemptions(1) tries far fewer runs, but misses bugs that need two interruptions"
 	shorterSleeps  = "shorten long sleeps, because everything that happens during them adds runs"
 	shortSample    = "locktest.Sample(10*time.Second) tries only random runs, so it can miss any bug"
-	requiredPassed = "All required runs have passed. For a faster answer, use locktest.Preemptions(2): it still tries all of them, and skips only the optional runs with more preemptions."
+	twoPreemptions = "For a faster answer, use locktest.Preemptions(2). It skips the runs with more preemptions, and any choices that only those runs would reveal."
 	startedLate    = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
 )
 
@@ -55,12 +55,12 @@ const (
 // test's log, because go test prints that only at the end and it must begin
 // with the result.
 type progress struct {
-	output           io.Writer
-	test             string
-	bounds           appcheck.Bounds
-	began, shown     time.Time
-	advised          bool // during the required runs
-	advisedAfterPass bool // after the required runs
+	output          io.Writer
+	test            string
+	bounds          appcheck.Bounds
+	began, shown    time.Time
+	advised         bool // during the required runs
+	advisedOptional bool // during the optional runs
 }
 
 func newProgress(output io.Writer, test string, bounds appcheck.Bounds) *progress {
@@ -89,13 +89,14 @@ func (p *progress) show(soFar appcheck.Result) {
 }
 
 // nextAdvice returns the advice that is due, or "". Each piece appears once.
-// After the required runs, no remedy may check less than those.
+// Once the search reaches the optional runs, it offers only to skip those. That
+// is no promise of a pass, because one of them can still restart the search.
 func (p *progress) nextAdvice(soFar appcheck.Result) string {
 	switch {
-	case time.Since(p.began) < adviceAfter, p.advisedAfterPass:
+	case time.Since(p.began) < adviceAfter, p.advisedOptional:
 	case soFar.OnlyOptionalRunsLeft(p.bounds):
-		p.advisedAfterPass = true
-		return wrap(i18n.Text(requiredPassed))
+		p.advisedOptional = true
+		return wrap(i18n.Text(twoPreemptions))
 	case !p.advised:
 		p.advised = true
 		return adviseFasterTest(soFar, p.bounds)

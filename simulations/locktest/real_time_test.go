@@ -93,8 +93,8 @@ func adviceDuring(t *testing.T, options ...Option) (appcheck.Result, map[string]
 	return result, runsBefore
 }
 
-func TestAdviceAfterTheRequiredRunsKeepsThemAll(t *testing.T) {
-	advice := wrap(requiredPassed)
+func TestTwoPreemptionsAreAdvisedWhenTheOptionalRunsBegin(t *testing.T) {
+	advice := wrap(twoPreemptions)
 	all, runsBefore := adviceDuring(t)
 	require.Contains(t, advice, "locktest.Preemptions(2)")
 	required, _ := adviceDuring(t, Preemptions(2))
