@@ -48,7 +48,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		return i18n.Text("A timer must cancel Context when 99 percent of the TTL has passed since the last successful SET or renewal was sent. " +
 			"That moment falls between two renewals, so a check after each renewal comes too late.")
 	case f.Cause == cause.TimerNotMoved:
-		return i18n.Text("Context was cancelled although every renewal succeeded. Each successful renewal must move the timer that cancels Context.")
+		return i18n.Text("Context was cancelled although every renewal succeeded. Each successful renewal must move the timer that cancels Context. " +
+			"If your code already does that, look at how it reads the renewal's reply.")
 	case f.Cause == cause.DeniesRelease:
 		return i18n.Text("Unlock returned ErrNotHeld although the release deleted the key. " +
 			"Look at what the watchdog's stop method returns, which must be nil unless the lock was lost, and at how Unlock reads the release's reply.")
