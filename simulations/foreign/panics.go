@@ -7,10 +7,7 @@ import (
 )
 
 // goroutineStarters call their last argument in a new goroutine.
-var goroutineStarters = []string{
-	"time.AfterFunc", "context.AfterFunc", "(*sync.WaitGroup).Go",
-	"(*golang.org/x/sync/errgroup.Group).Go", "(*golang.org/x/sync/errgroup.Group).TryGo",
-}
+var goroutineStarters = []string{"time.AfterFunc", "context.AfterFunc", "(*sync.WaitGroup).Go"}
 
 // explainPanics lets the judge catch a panic in a goroutine of the lock, and find its line in a deferred call.
 func (c *rebuiltPackage) explainPanics(source *source, file *ast.File) {

@@ -298,11 +298,14 @@ func TestLaterChildThatEndsEarlyKeepsTheResults(t *testing.T) {
 }
 
 func TestPanicInAGroupNamesTheLocksLine(t *testing.T) {
-	for _, group := range []string{"sync.(*WaitGroup).Go", "golang.org/x/sync/errgroup.(*Group).Go"} {
+	for group, file := range map[string]string{
+		"sync.(*WaitGroup).Go":                   "sync/waitgroup.go",
+		"golang.org/x/sync/errgroup.(*Group).Go": "golang.org/x/sync@v0.22.0/errgroup/errgroup.go",
+	} {
 		dump := "panic: no\n\ngoroutine 7 [running]:\n" +
 			"lock.renew()\n\tlock/lock.go:12 +0x1\n" +
-			group + ".func1()\n\tgroup/group.go:90 +0x1\n" +
-			"created by " + group + " in goroutine 1\n\tgroup/group.go:80 +0x1\n"
+			group + ".func1()\n\t" + file + ":90 +0x1\n" +
+			"created by " + group + " in goroutine 1\n\t" + file + ":80 +0x1\n"
 		require.Equal(t, "lock/lock.go:12, in renew", new(executable).explainPanic(dump).at)
 	}
 }

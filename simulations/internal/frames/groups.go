@@ -2,13 +2,15 @@ package frames
 
 import (
 	"slices"
+	"strings"
 
 	"redislocklab/simulations/stacktrace"
 )
 
 // IsGroup reports whether a frame belongs to sync.WaitGroup or errgroup, whose Go methods contain their caller's go statement.
+// Only its file identifies errgroup, because the judge copies that package to another import path.
 func IsGroup(f stacktrace.Frame) bool {
-	return within(f, "sync.(*WaitGroup).", "golang.org/x/sync/errgroup.")
+	return within(f, "sync.(*WaitGroup).") || strings.HasSuffix(f.File, "/errgroup/errgroup.go")
 }
 
 // PassedToGroup returns the frame of the function that was passed to a group's Go method, if one has started the goroutine.
