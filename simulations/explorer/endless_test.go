@@ -2,7 +2,6 @@ package explorer
 
 import (
 	"context"
-	"strings"
 	"testing"
 	"time"
 
@@ -57,7 +56,7 @@ func TestEndlessRunNamesTheCallThatHangs(t *testing.T) {
 		want{conflict: trace.EndlessCall, of: process, names: "^" + process + "'s " + method + " never returns$"}.require(t, report)
 		require.Regexp(t, `still in `+method+`.*<- never ends`, report.String())
 	}
-	for _, h := range []hang{deadlock, loopsEvery(0), loopsEvery(time.Millisecond)} {
+	for _, h := range []hang{deadlock, loopsEvery(0)} {
 		requireHang(Explore(t, h.inLateUnlock().Subject(), bounds), "A", "Unlock")
 	}
 	requireHang(Replay(t, deadlock.inFailedTryLock().Subject(), bounds, "Al"), "A", "TryLock")
@@ -70,13 +69,10 @@ func TestEndlessRunNamesTheCallThatHangs(t *testing.T) {
 
 func TestEndlessRunBlamesNoOtherCall(t *testing.T) {
 	var inBackground hang = func(ctx context.Context, l *toy.Locker) {
-		for range 2 * maxConsecutive {
-			go l.Client.Exists(ctx, l.Key)
-		}
+		go loopsEvery(time.Millisecond)(ctx, l)
 		time.Sleep(time.Second)
 	}
-	schedule := "AAtA" + strings.Repeat("A", maxConsecutive+1)
-	report := Replay(t, inBackground.inLateUnlock().Subject(), Bounds{Actors: 1, Check: []judge.Invariant{noPromise}}, schedule)
+	report := Explore(t, inBackground.inLateUnlock().Subject(), Bounds{Actors: 1, Check: []judge.Invariant{noPromise}})
 	report.Require(t, verdict.Broken, judge.Sound)
 	want{conflict: trace.EndlessCall, names: "^a call never returns or"}.require(t, report)
 }

@@ -97,9 +97,7 @@ func (a *Actor) InCall() bool { return a.process.InCall() }
 type loggedCall struct {
 	method string
 	result string // "": it has not returned
-
-	began       time.Duration
-	stepsBefore int // that its process had taken by then
+	began  time.Duration
 }
 
 // shownCalls is how many calls of a process Calls describes.
@@ -129,10 +127,10 @@ func (w *World) Calls() (lines string) {
 }
 
 // logCall makes a call of the lock, and logs it.
-func (a *Actor) logCall(entry loggedCall, call func() (result string)) {
+func (a *Actor) logCall(method string, call func() (result string)) {
 	mu, calls := &a.world.callsMu, a.world.calls
 	mu.Lock()
-	calls[a] = append(calls[a], entry)
+	calls[a] = append(calls[a], loggedCall{method: method, began: a.world.now()})
 	mu.Unlock()
 	result := call()
 	mu.Lock()
@@ -141,10 +139,10 @@ func (a *Actor) logCall(entry loggedCall, call func() (result string)) {
 }
 
 // hangingMethod returns the method in which the process hangs, or "". When an endless run is stopped, a call may be open
-// by chance, so it counts only if it has taken far more time or commands than any call needs. Lock may take long, and the
+// by chance, so it counts only if it has taken far longer than any call needs. Lock may take long, and the
 // judge compares it with its timeout instead.
 func (a *Actor) hangingMethod() string {
-	const tooLong, tooManySteps = 3 * TTL, 100
+	const tooLong = 3 * TTL
 	a.world.callsMu.Lock()
 	defer a.world.callsMu.Unlock()
 	calls := a.world.calls[a]
@@ -152,8 +150,8 @@ func (a *Actor) hangingMethod() string {
 		return ""
 	}
 	last := calls[len(calls)-1]
-	elapsed, steps := a.world.now()-max(last.began, a.pausedUntil), a.process.StepsTaken()-last.stepsBefore
-	if last.result == "" && (elapsed > a.world.Stretched(tooLong) || steps > tooManySteps) {
+	elapsed := a.world.now() - max(last.began, a.pausedUntil)
+	if last.result == "" && elapsed > a.world.Stretched(tooLong) {
 		return last.method
 	}
 	return ""

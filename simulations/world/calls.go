@@ -119,7 +119,7 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 func (a *Actor) runLock(t *sim.RunToken, method string, call func() (result string)) (sent bool) {
 	before := a.process.StepsTaken()
 	t.Release()
-	a.logCall(loggedCall{method: method, began: a.world.now(), stepsBefore: before}, call)
+	a.logCall(method, call)
 	t.YieldReturn()
 	sent = a.process.StepsTaken() > before
 	a.world.judge.Returned(&a.holder, sent)
