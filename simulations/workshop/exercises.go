@@ -23,7 +23,8 @@
 //
 // Exercises 4 and 5 require less than their stages, and have shorter answers: a waiter need not recover from a lost reply.
 // Polling solves step 1 of exercise 4, and passes exercise 5. Step 2 of exercise 4 allows 12 commands in a wait of 9 seconds, not
-// counting PING and the handshake.
+// counting PING and the handshake. Step 2 of exercise 5 can't pause a watchdog between two Go statements, so it misses the
+// rare deadlock of one that checks its context just before it locks Unlock's mutex.
 //
 // # Adding an exercise
 //
