@@ -66,7 +66,7 @@ func (l *Lab) copyLock(from workshop.Exercise, solved userlock.Files, to worksho
 	before, _ := to.ReaderFiles(l.Root) // Carry returns the error
 	err = from.Carry(l.Root, solved, to)
 	if errors.Is(err, workshop.ErrChanged) {
-		return i18n.Sprintf("You have already worked on exercise %d, so your lock from exercise %d was not copied there.", to.Number, from.Number), err
+		return i18n.Sprintf("Exercise %d already has code of yours, so your lock from exercise %d was not copied there.", to.Number, from.Number), err
 	} else if err != nil {
 		return i18n.Sprintf("Your lock could not be copied to `%s`: %s.", l.path(to.Folder), reasonOf(err)), err
 	}

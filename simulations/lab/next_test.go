@@ -221,7 +221,7 @@ func TestGoingBackKeepsLaterWork(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(l.Root, added), []byte("package exercise\n"), 0o644))
 	l.solve(2)
 	text := l.jump("1")
-	require.Contains(t, text, "You have already worked on exercise 2")
+	require.Contains(t, text, "Exercise 2 already has code of yours")
 	require.NotContains(t, text, "reset")
 	require.NoFileExists(t, copied)
 

@@ -22,7 +22,7 @@ const (
 	onePreemption  = "locktest.Preemptions(1) tries far fewer runs, but misses bugs that need two interruptions"
 	shorterSleeps  = "shorten long sleeps, because everything that happens during them adds runs"
 	shortSample    = "locktest.Sample(10*time.Second) tries only random runs, so it can miss any bug"
-	twoPreemptions = "For a faster answer, use locktest.Preemptions(2). It skips the runs with more preemptions, and any choices that only those runs would reveal."
+	twoPreemptions = "For a faster answer, use locktest.Preemptions(2). It skips the runs with more preemptions, and misses any bug that only those runs would lead to."
 	startedLate    = "This test started late, because earlier tests used up the time: go test's timeout is %s for all of them. Run it alone with -run, or raise -timeout."
 )
 
