@@ -84,9 +84,12 @@ var lastNumber = regexp.MustCompile(`\d+$`)
 
 // nearestTarget returns the target that is most like the typed one, or "". It may have a mistake for every three letters.
 func nearestTarget(typed string) (found string) {
-	number, fewest := cmp.Or(lastNumber.FindString(typed), "1"), len(typed)/3+1
+	number, fewest := lastNumber.FindString(typed), len(typed)/3+1
 	for _, c := range append(commands.All(), commands.Command{Target: "help"}) {
-		target := strings.Replace(c.Target, "%", number, 1)
+		target, isNumbered := strings.CutSuffix(c.Target, "%")
+		if isNumbered { // not every command accepts 1, so the default comes from an example
+			target += cmp.Or(number, c.Examples[len(c.Examples)-1].Args[0])
+		}
 		if mistakes := spelling.Distance(typed, target); target != "" && mistakes < fewest {
 			found, fewest = target, mistakes
 		}

@@ -96,3 +96,9 @@ func TestVariablesOfAnotherMakeAreIgnored(t *testing.T) {
 		require.Equal(t, result{output: "explore|3"}, typeLine(t, "make outer "+variable, outer), variable)
 	}
 }
+
+func TestSuggestionHasANumberThatTheCommandAccepts(t *testing.T) {
+	for typed, want := range map[string]string{"stage": "stage1", "hint": "hint1", "diff": "diff2", "carry": "carry4", "cary5": "carry5"} {
+		require.Equal(t, want, nearestTarget(typed))
+	}
+}
