@@ -117,10 +117,22 @@ func (v *visit) toEdit(e workshop.Exercise) string {
 
 // toSkip names the commands that go on after an exploration that has reached its limits, as it will every time. Only
 // that of a lock ends so, and a lesson follows each lock.
-func toSkip(here, next stop) string {
+func (v *visit) toSkip() string {
+	read, next := commands.Make("lesson", v.stops[0].lesson, "change"), commands.Make("next", v.stops[1].lesson)
+	if v.carriesTo() == nil {
+		return i18n.Sprintf("The check reached its limits without finding a bug. You can move on anyway. "+
+			"Read the rest of the lesson with `%s`, then run `%s`", read, next)
+	}
 	return i18n.Sprintf("The check reached its limits without finding a bug. You can move on anyway, but your lock won't be copied to the next exercise. "+
-		"Read the rest of the lesson with `%s`, then run `%s`",
-		commands.Make("lesson", here.lesson, "change"), commands.Make("next", next.lesson))
+		"Read the rest of the lesson with `%s`, then run `%s`", read, next)
+}
+
+// carriesTo returns the next lesson's exercise if make next copies the reader's solution there, and otherwise nil.
+func (v *visit) carriesTo() *workshop.Exercise {
+	if e := v.stops[2].exercise; e != nil && continuesLock(*e) && !hasSkeleton(*e) {
+		return e
+	}
+	return nil
 }
 
 // checkExercise checks the exercise of the first stop. If it is not solved, checkExercise prints a result of at most that many
@@ -136,7 +148,7 @@ func (v *visit) checkExercise(lines int) (ending string, err error) {
 	}
 	way := wayOn{closing: v.toEdit(e)}
 	if !fails(judged) {
-		way.closing = toSkip(v.stops[0], v.stops[1])
+		way.closing = v.toSkip()
 	}
 	view := v.viewOf(e, workshop.Request{}, judged, way)
 	view.lines, view.brief, view.wrongFile = lines, true, v.wrongFile(e)
@@ -167,7 +179,7 @@ func (v *visit) afterPass(solved userlock.Files) (ending string, err error) {
 	if err := v.printSections(solution); err != nil || v.hasQuit() {
 		return "", err
 	}
-	if following := v.stops[2].exercise; following != nil && continuesLock(*following) && !hasSkeleton(*following) {
+	if following := v.carriesTo(); following != nil {
 		outcome, _ := v.copyLock(e, solved, *following) // the course also works without the copy
 		ending = outcome + "\n\n"
 	}

@@ -249,7 +249,8 @@ func TestNextNamesAWayPastAStoppedCheck(t *testing.T) {
 		require.NoError(t, bookmark{next: s.name}.save(l.Root))
 		l.out.Reset()
 		require.NoError(t, l.goOn("", l.check))
-		require.Regexp(t, `(?s)won't\s+be\s+copied.*make\s+stage`+s.lesson+`\s+SHOW=change`, l.out.String())
+		require.Regexp(t, `make\s+stage`+s.lesson+`\s+SHOW=change`, l.out.String())
+		require.Equal(t, s.exercise.Number <= 2, strings.Contains(l.out.String(), "copied"), "only a copy that is due can be missed")
 		want := "make next STAGE=" + stops[i+1].lesson
 		require.True(t, strings.HasSuffix(l.out.String(), want+"\n"), l.out.String())
 		requireFits(t, l.out.String(), resultLines)
