@@ -21,6 +21,9 @@ var (
 	errHangs  = errors.New("hangs until its context is done")
 )
 
+// An outage is an error that every further renewal gets too.
+type outage struct{ error }
+
 // failScripts gives the client's next scripts these errors. A nil lets one run.
 func failScripts(client redis.UniversalClient, errs []error) {
 	next := make(chan error, len(errs))
@@ -28,11 +31,24 @@ func failScripts(client redis.UniversalClient, errs []error) {
 		next <- err
 	}
 	close(next)
+	var lasting atomic.Pointer[outage]
+	errorFor := func(script redis.Cmder) error {
+		isRenewal := script.Args()[2] == 1 // the other scripts have more keys
+		if o := lasting.Load(); o != nil && isRenewal {
+			return o.error
+		}
+		err := <-next
+		if o, ok := err.(outage); ok {
+			lasting.Store(&o)
+			return o.error
+		}
+		return err
+	}
 	client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
 		if cmds[0].Name() != "evalsha" {
 			return send(ctx, cmds)
 		}
-		switch err := <-next; err {
+		switch err := errorFor(cmds[0]); err {
 		case nil:
 			return send(ctx, cmds)
 		case errHangs:
@@ -51,14 +67,14 @@ func TestWithLockSaysWhyItLostTheLock(t *testing.T) {
 		scripts []error // the acquisition, the renewals and the release
 		want    string
 	}{
-		{"two errors", []error{nil, errSecond, errFirst}, lost + " (the last renewal failed: first)"},
+		{"two errors", []error{nil, errSecond, outage{errFirst}}, lost + " (the last renewal failed: first)"},
 		{"an error, then no reply", []error{nil, errFirst, errHangs}, lost + " (the last renewal failed: first)"},
 		{"no reply", []error{nil, errHangs, errHangs}, lost},
 		{"an error during the wait", []error{errFirst, nil, errHangs, errHangs}, lost},
 		{"a timeout that a success has overtaken", []error{nil, errHangs, nil, errHangs, errHangs}, lost},
 		{"an error before a success", []error{nil, errFirst, nil, errHangs, errHangs}, lost},
 		{
-			"the release fails too", []error{nil, errFirst, errFirst, errSecond},
+			"the release fails too", []error{nil, outage{errFirst}, errSecond},
 			"lock: not released: second\n" + lost + " (the last renewal failed: first)",
 		},
 	} {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"time"
+
+	"github.com/redis/go-redis/v9"
 )
 
 // A watchdog renews one lease until it is stopped or the lease is lost.
@@ -37,6 +39,7 @@ func (l *Lock) startWatchdog(
 }
 
 // renewLoop renews the lease immediately and then every third of its TTL.
+// If a lease's last renewal fails, it retries until the lease expires.
 // It cancels w.ctx, the holder's context, as soon as the lock is lost.
 func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
 	// This timer cancels the context even if Redis never replies.
@@ -54,6 +57,8 @@ func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
 		case reply := <-replies:
 			w.noteResult(reply, lease)
 			switch {
+			case reply.needsEarlyRetry(lease): // the next would be too late
+				next.Reset(lease.ttl / 50)
 			case reply.err != nil: // the next renewal may still be in time
 			case !reply.extended: // the key no longer has our token
 				lose()
@@ -73,6 +78,17 @@ type renewalReply struct {
 	sent     time.Time
 	extended bool
 	err      error
+}
+
+// needsEarlyRetry reports whether the renewal failed and the lease would expire
+// before the next regular one. A closed client never recovers, so it gets no
+// early retry.
+func (reply renewalReply) needsEarlyRetry(lease *leaseInfo) bool {
+	if reply.err == nil || errors.Is(reply.err, redis.ErrClosed) {
+		return false
+	}
+	nextRenewal := reply.sent.Add(lease.ttl / 3)
+	return !nextRenewal.Before(lease.validUntil())
 }
 
 // noteResult updates lastErr and keyGone. An error can't explain a loss if a

@@ -115,6 +115,41 @@ func TestContextEndsBeforeTheLease(t *testing.T) {
 	})
 }
 
+// The second node is back with a tenth of the TTL left. Together with the first, it is a majority,
+// whatever has happened to the third.
+func TestMajorityReturnsInTime(t *testing.T) {
+	for name, harm := range map[string]func(*process){
+		"the third stays down": func(p *process) { p.wires[2].Cut() },
+		"the third is closed":  func(p *process) { _ = p.clients[2].Close() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
+				a.take()
+				harm(a)
+				a.wires[1].Cut()
+				time.Sleep(ttl - ttl/10)
+				a.wires[1].Mend()
+				time.Sleep(2 * ttl)
+				require.NoError(t, a.Context().Err())
+				require.NoError(t, a.Unlock(t.Context()))
+			})
+		})
+	}
+}
+
+func TestNoRetriesIfAMajorityIsClosed(t *testing.T) {
+	withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
+		a.take()
+		sent := a.wires[0].Sent()
+		require.NoError(t, a.clients[1].Close())
+		require.NoError(t, a.clients[2].Close())
+		<-a.Context().Done()
+		require.Equal(t, sent+2, a.wires[0].Sent(), "only the regular renewals")
+		require.ErrorIs(t, a.Unlock(t.Context()), quorum.ErrLost)
+		time.Sleep(ttl / 50) // until the leases on the other nodes have expired
+	})
+}
+
 // The next renewal detects that a majority of the nodes has lost the key. One node does not matter.
 func TestLostKeys(t *testing.T) {
 	withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {

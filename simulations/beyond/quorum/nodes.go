@@ -44,6 +44,7 @@ type vote struct {
 type votes struct {
 	yes, no int
 	err     error // of all other nodes
+	closed  int   // how many of those have a closed client
 }
 
 // replyLimit is the time in which a node has to reply: a tenth of the lease, and a second at most,
@@ -127,6 +128,8 @@ func (l *Lock) count(ctx context.Context, replies <-chan vote, enough func(votes
 		case v := <-replies:
 			errs[v.node] = v.err
 			switch {
+			case errors.Is(v.err, redis.ErrClosed):
+				total.closed++
 			case v.err != nil:
 			case v.yes:
 				total.yes++

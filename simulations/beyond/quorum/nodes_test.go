@@ -25,8 +25,9 @@ type nodes struct {
 // process has one lock, and a wire to each node, which can delay or cut the connection.
 type process struct {
 	*quorum.Lock
-	t     *testing.T
-	wires [3]*contract.Wire
+	t       *testing.T
+	clients [3]redis.UniversalClient
+	wires   [3]*contract.Wire
 }
 
 // withThreeNodes runs a test with two processes. Afterwards it requires that no node has a key left,
@@ -53,13 +54,11 @@ func withThreeNodes(t *testing.T, test func(t *testing.T, n nodes, a, b *process
 // lock returns a new process with its own clients.
 func (n nodes) lock() *process {
 	p := &process{t: n.t}
-	var clients []redis.UniversalClient
 	for i, server := range n.servers {
-		client := n.client(server)
-		p.wires[i] = contract.NewWire(n.t, client)
-		clients = append(clients, client)
+		p.clients[i] = n.client(server)
+		p.wires[i] = contract.NewWire(n.t, p.clients[i])
 	}
-	p.Lock = quorum.New(clients, "order")
+	p.Lock = quorum.New(p.clients[:], "order")
 	*n.locks = append(*n.locks, p)
 	return p
 }

@@ -43,8 +43,9 @@ func (l *Lock) startRenewal(ctx context.Context, lease *lease) *renewal {
 	return r
 }
 
-// renewLoop renews the lease every third of its TTL. The expiry timer does not depend on
-// replies: it cancels Context when the last lease that the nodes granted is over.
+// renewLoop renews the lease every third of its TTL. If a lease's last renewal fails, it retries
+// until the lease expires. The expiry timer does not depend on replies: it cancels Context when
+// the last lease that the nodes granted is over.
 func (l *Lock) renewLoop(r *renewal, lease *lease) {
 	expiry := time.AfterFunc(time.Until(lease.validUntil()), func() { r.cancel(ErrLost) })
 	defer expiry.Stop()
@@ -62,13 +63,26 @@ func (l *Lock) renewLoop(r *renewal, lease *lease) {
 		switch {
 		case l.denied(votes):
 			r.cancel(ErrLost)
-		case !l.granted(votes): // try again after another third, until the lease expires
+		case l.needsEarlyRetry(votes, sent, lease):
+			next.Reset(lease.ttl / 50)
+		case !l.granted(votes): // the next renewal may still be in time
 		case lease.grant(sent):
 			expiry.Reset(time.Until(lease.validUntil()))
 		default:
 			r.cancel(ErrLost) // the replies came after the lease had ended
 		}
 	}
+}
+
+// needsEarlyRetry reports whether the renewal that started at sent failed and the lease would
+// expire before the next regular one. A closed client never recovers, so there is no early retry
+// unless the other nodes can still form a majority.
+func (l *Lock) needsEarlyRetry(v votes, sent time.Time, lease *lease) bool {
+	if l.granted(v) || len(l.nodes)-v.closed < l.quorum() {
+		return false
+	}
+	nextRenewal := sent.Add(lease.ttl / 3)
+	return !nextRenewal.Before(lease.validUntil())
 }
 
 // extend has the current lease as its time limit, not the one that it requests.
