@@ -21,7 +21,7 @@ func Run(t *testing.T, subject locks.Subject, actors int, about []judge.Invarian
 	err := bubble.Run(t, func(t *testing.T) {
 		w = newWorld(t, subject, actors, about...)
 		bubble.DescribeCalls(w.Calls)
-		defer w.Close()
+		defer closeWorld(w)
 		run(w)
 	})
 	problem, _ := err.(*bubble.Problem)
@@ -33,6 +33,17 @@ func Run(t *testing.T, subject locks.Subject, actors int, about []judge.Invarian
 		problem.Trace = &events
 	}
 	return problem
+}
+
+// closeWorld closes w, and skips the costly search for leaks if Run would discard them anyway.
+//
+// A goroutine that waits for the result of an interrupted command stays blocked, and keeps its memory, until the program
+// exits. An error would let it exit, but the lock could react with a panic that nothing can catch.
+func closeWorld(w *world.World) {
+	w.Close()
+	if w.Interrupted() {
+		bubble.IgnoreLeaks()
+	}
 }
 
 // newWorld creates a world with as many servers as the subject needs.
