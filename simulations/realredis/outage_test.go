@@ -1,0 +1,89 @@
+//go:build unix && long
+
+package realredis_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/realredis"
+	renewal "redislocklab/stage5_renewal"
+)
+
+// holdThrough calls fail while it holds a lock, and then works until the first lease would have expired.
+func holdThrough(t *testing.T, client redis.UniversalClient, ttl time.Duration, fail func()) error {
+	return renewal.WithLock(t.Context(), client, "job", ttl, 0, func(held context.Context) error {
+		outlived := time.After(ttl + ttl/10)
+		fail()
+		select {
+		case <-held.Done():
+		case <-outlived:
+		}
+		return nil
+	})
+}
+
+// The outage begins at the worst moment, just before a renewal, and lasts for half of the TTL.
+func TestOutageOfHalfTheTTL(t *testing.T) {
+	t.Parallel()
+	const ttl = 30 * time.Second
+	for name, outage := range map[string]struct{ begin, end func(*realredis.Server) }{
+		"restart":      {(*realredis.Server).Kill, (*realredis.Server).Restart},
+		"unresponsive": {(*realredis.Server).Pause, (*realredis.Server).Continue},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			server := realredis.Start(t, persistent...)
+			client := autoClose(t, redis.NewClient(&redis.Options{Addr: server.Addr()}))
+			require.NoError(t, holdThrough(t, client, ttl, func() {
+				time.Sleep(ttl/3 - ttl/100)
+				outage.begin(server)
+				time.Sleep(ttl / 2)
+				outage.end(server)
+			}))
+		})
+	}
+}
+
+// The primary and the client's Sentinel stop responding together, as they do if they share a machine.
+func TestOutageOfThePrimaryAndASentinel(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, "time.Second", documented(t, "`ReadTimeout: (.*?)`"))
+	const ttl = 30 * time.Second
+	for readTimeout, want := range map[time.Duration]error{0: renewal.ErrLost, time.Second: nil} { // 0 is the default
+		t.Run(fmt.Sprint(readTimeout), func(t *testing.T) {
+			t.Parallel()
+			s := realredis.StartSentinel(t)
+			options := &redis.FailoverOptions{MasterName: "m", ReadTimeout: readTimeout}
+			for _, sentinel := range s.Sentinels {
+				options.SentinelAddrs = append(options.SentinelAddrs, sentinel.Addr())
+			}
+			client, replica := autoClose(t, redis.NewFailoverClient(options)), autoClose(t, s.Replica.Client())
+			err := holdThrough(t, client, ttl, func() {
+				require.Eventually(t, func() bool { return replica.Exists(t.Context(), "lock:{job}").Val() == 1 }, limit, tick)
+				subscribedSentinel(t, s).Pause()
+				s.Primary.Pause()
+			})
+			require.ErrorIs(t, err, want)
+		})
+	}
+}
+
+// subscribedSentinel returns the Sentinel from which the only client expects the news of a failover.
+func subscribedSentinel(t *testing.T, s *realredis.Sentinel) (found *realredis.Server) {
+	require.Eventually(t, func() bool {
+		for _, sentinel := range s.Sentinels {
+			if strings.Contains(autoClose(t, sentinel.Client()).ClientList(t.Context()).Val(), "flags=P") {
+				found = sentinel
+			}
+		}
+		return found != nil
+	}, limit, 100*time.Millisecond)
+	return found
+}
