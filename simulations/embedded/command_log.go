@@ -46,8 +46,12 @@ func (s *Server) recordCommands() {
 			log.recordWhenExecuted(m, peer, command, args)
 			s.notify(command, args)
 		}
-		return s.handleScript(peer, command, args) || s.correctErrors(peer, command, args) || s.correct(peer, command, args) ||
+		handled := s.handleScript(peer, command, args) || s.correctErrors(peer, command, args) || s.correct(peer, command, args) ||
 			handleTime(peer, command, args) || s.handleBlocking(peer, command, args)
+		if !handled {
+			capTTL(command, args)
+		}
+		return handled
 	})
 }
 
