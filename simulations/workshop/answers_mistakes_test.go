@@ -152,6 +152,27 @@ var mistaken = []answer{
 			{"end return 0", "end"},
 		},
 	},
+	{exercise: 2, name: "DEL's result is dropped", breaks: "the contract", advice: "the release's return value", edits: []edit{
+		{"body release", "return 0, l.client.Del(ctx, key(l.name)).Err()\n"},
+	}},
+	{exercise: 3, name: "DEL's result is dropped", breaks: "the contract", advice: "the release's return value", edits: []edit{
+		{"body release", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()\n"},
+		{"then return redis", "then redis"},
+	}},
+	{exercise: 4, name: "DEL's result is dropped", solved: true, breaks: "the contract", advice: "the release's return value", edits: []edit{
+		{"body release", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()\n"},
+		{"then return redis", "then redis"},
+	}},
+	{exercise: 3, name: "Unlock misreads the result", breaks: "the contract", advice: "how Unlock reads it", edits: []edit{
+		{"deleted == 0", "deleted != 0"},
+	}},
+	// In these two, Unlock returns ErrNotHeld and has deleted nothing, so they get no advice.
+	{exercise: 3, name: "a release of another key", breaks: "the contract", edits: []edit{
+		{"body release", "return l.client.Del(ctx, l.name).Result()\n"},
+	}},
+	{exercise: 3, name: "a release that outlasts the lease", breaks: "the contract", edits: []edit{
+		{"body release", "time.Sleep(l.client.PTTL(ctx, key(l.name)).Val())\nreturn l.client.Del(ctx, key(l.name)).Result()\n"},
+	}},
 	{exercise: 3, name: "only the DEL in a script", breaks: "gc-pause", edits: []edit{
 		{"Del(ctx, key(l.name)).Result()", `Eval(ctx, "return redis.call('DEL', KEYS[1])", []string{key(l.name)}).Int64()`},
 	}},

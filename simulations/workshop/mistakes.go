@@ -50,9 +50,6 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	case f.Cause == cause.TimerNotMoved:
 		return i18n.Text("Context was cancelled although every renewal succeeded. Each successful renewal must move the timer that cancels Context. " +
 			"If your code already does that, look at how it reads the renewal's reply.")
-	case f.Cause == cause.DeniesRelease:
-		return i18n.Text("Unlock returned ErrNotHeld although the release deleted the key. " +
-			"Look at what the watchdog's stop method returns, which must be nil unless the lock was lost, and at how Unlock reads the release's reply.")
 	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. End the script with return 0.")
 	case f.Cause == cause.ReturnsNil:
@@ -71,6 +68,19 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		}
 	}
 	return ""
+}
+
+// deniedRelease says where to look if Unlock has deleted the key and returned ErrNotHeld, or returns "".
+func (e Exercise) deniedRelease(f userlock.Finding) string {
+	switch {
+	case f.Cause != cause.DeniesRelease:
+		return ""
+	case slices.Contains(e.methods, contextMethod):
+		return i18n.Text("Unlock returned ErrNotHeld although the release deleted the key. " +
+			"Look at what the watchdog's stop method returns, which must be nil unless the lock was lost, and at how Unlock reads the release's reply.")
+	}
+	return i18n.Text("Unlock returned ErrNotHeld although the release deleted the key. " +
+		"Look at the release's return value, which must be the number of deleted keys, and at how Unlock reads it.")
 }
 
 // luaIn returns the Lua code of a file without its comments. In a Go file, these are the strings that look like a script.
