@@ -37,7 +37,7 @@
 // # What can go wrong
 //
 // The search relies on a schedule always giving the same run. It checks that with a fingerprint of each run, removes the
-// causes that it can, and names the others (repeat.go, precautions.go). Goroutines that outlive their process are
-// followed for a while (background.go, assertions.go). Code that cannot be simulated, such as a real network connection,
-// is refused with a reason (guard.go).
+// causes that it can, and names the others (repeat.go, wake_up.go, precautions.go). Goroutines that outlive their
+// process are followed for a while (background.go, assertions.go). Code that cannot be simulated, such as a real network
+// connection, is refused with a reason (guard.go).
 package appcheck

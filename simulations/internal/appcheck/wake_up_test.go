@@ -1,0 +1,133 @@
+package appcheck
+
+import (
+	"context"
+	"fmt"
+	randv2 "math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/testlevel"
+)
+
+const backoff = 100 * time.Millisecond
+
+// limitedWait tries to acquire the lock after every backoff, and gives up after the timeout.
+type limitedWait func(ctx context.Context, client *redis.Client, timeout time.Duration) (acquired bool)
+
+func pollUntil[T any](ctx context.Context, client *redis.Client, over <-chan T) (acquired bool) {
+	for !client.SetNX(ctx, "lock", "held", ttl).Val() {
+		select {
+		case <-time.After(backoff):
+		case <-over:
+			return false
+		}
+	}
+	return true
+}
+
+func untilDeadline(ctx context.Context, client *redis.Client, timeout time.Duration) bool {
+	limited, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return pollUntil(limited, client, limited.Done())
+}
+
+func untilTimer(ctx context.Context, client *redis.Client, timeout time.Duration) bool {
+	return pollUntil(ctx, client, time.After(timeout))
+}
+
+func untilTimerInGoroutine(ctx context.Context, client *redis.Client, timeout time.Duration) bool {
+	acquired := make(chan bool)
+	go func() { acquired <- untilTimer(ctx, client, timeout) }()
+	return <-acquired
+}
+
+// waitsEndOnPolls has processes whose timeouts are different multiples of the backoff. A process that gives up tries once
+// more, some time later. With the bug, it then works even without the lock.
+func waitsEndOnPolls(n int, wait limitedWait, hasBug bool) Program {
+	return func(run *Run) {
+		working := 0
+		for i := range n {
+			run.Process(func(ctx context.Context, client *redis.Client) {
+				if !wait(ctx, client, time.Duration(i+1)*backoff) {
+					time.Sleep(time.Second)
+					if !client.SetNX(ctx, "lock", "held", ttl).Val() && !hasBug {
+						return
+					}
+				}
+				if working++; working > 1 {
+					run.Fail("two holders")
+				}
+				time.Sleep(2 * time.Second)
+				working--
+				client.Del(ctx, "lock")
+			})
+		}
+		run.Wait()
+	}
+}
+
+func TestTieIsNoRandomDelay(t *testing.T) {
+	bounds := within(0, 0)
+	bounds.Preemptions, bounds.RepeatsSmallSearch = 0, true
+	for name, wait := range map[string]limitedWait{"deadline": untilDeadline, "timer": untilTimer, "goroutine": untilTimerInGoroutine} {
+		for n := 2; n <= testlevel.Choose(2, 3); n++ { // with two waiters, a sleep can end at three different times
+			t.Run(fmt.Sprint(name, "/", n), func(t *testing.T) {
+				result, err := Explore(t, waitsEndOnPolls(n, wait, false), bounds)
+				require.NoError(t, err)
+				require.Empty(t, result.Failure)
+
+				result, err = Explore(t, waitsEndOnPolls(n, wait, true), bounds)
+				require.NoError(t, err)
+				require.Contains(t, result.Failure, "two holders")
+			})
+		}
+	}
+}
+
+// These ties have thousands of outcomes, but all are the same run, because the deadline keeps each last attempt from being sent.
+func TestTiesWithADeadlineAreNoChoice(t *testing.T) {
+	givesUpOften := func(ctx context.Context, client *redis.Client) {
+		client.Set(ctx, "lock", "held", 0)
+		for range 14 {
+			untilDeadline(ctx, client, backoff)
+			time.Sleep(time.Second)
+		}
+	}
+	require.False(t, explore(t, processes(givesUpOften), within(0, 0)).Random)
+}
+
+// Even two different delays are refused, although a tie gives as many.
+func TestEveryJitterWithoutASeedIsRefused(t *testing.T) {
+	for name, sleep := range map[string]func(context.Context, *redis.Client, time.Duration){
+		"a sleep": func(_ context.Context, _ *redis.Client, d time.Duration) { time.Sleep(d) },
+		"before a constant sleep": func(_ context.Context, _ *redis.Client, d time.Duration) {
+			time.Sleep(d)
+			time.Sleep(time.Millisecond)
+		},
+		"a deadline": func(ctx context.Context, _ *redis.Client, d time.Duration) {
+			limited, cancel := context.WithTimeout(ctx, d)
+			defer cancel()
+			<-limited.Done()
+		},
+		"a TTL": func(ctx context.Context, client *redis.Client, d time.Duration) {
+			client.Set(ctx, "cache", "", d)
+			time.Sleep(time.Minute)
+		},
+	} {
+		for _, values := range testlevel.Choose([]int{2}, []int{2, 3, 1000}) {
+			t.Run(fmt.Sprint(name, "/", values), func(t *testing.T) {
+				jitters := func(ctx context.Context, client *redis.Client) {
+					for range 3 {
+						sleep(ctx, client, time.Duration(1+randv2.IntN(values))*10*time.Millisecond)
+						Step(ctx, "retry")
+					}
+				}
+				requireRefusal(t, randomDelay, processes(jitters, jitters), within(0, 0))
+			})
+		}
+	}
+}
