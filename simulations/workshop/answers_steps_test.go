@@ -72,7 +72,8 @@ var lateMistakes = []answer{
 	afterStep3("stop returns another error", "the contract", "", edit{"body stop", "w.cancel(ErrNotHeld)\n<-w.done\nreturn w.ctx.Err()\n"}),
 	afterStep3("a release that deletes nothing", "the contract", "", anyCause, edit{"redis.call('DEL', KEYS[1])", "1"}),
 	afterStep3("a release that deletes the key but replies 0", "the contract", "", edit{"return redis.call('DEL'", "redis.call('DEL'"}),
-	{exercise: 4, name: "a misread reply in a lock without a watchdog", solved: true, breaks: "the contract", edits: []edit{{"deleted == 0", "deleted != 0"}}},
+	{exercise: 4, name: "a misread reply in a lock without a watchdog", solved: true, breaks: "the contract", advice: "the release's return value",
+		edits: []edit{{"deleted == 0", "deleted != 0"}}},
 
 	afterStep3("a timer that is never reset", "the rules of step 1", "move the timer", neverReset),
 	afterStep3("a misread reply to a renewal", "the rules of step 1", "reads the renewal's reply",
