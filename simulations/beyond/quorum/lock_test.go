@@ -2,6 +2,7 @@ package quorum_test
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -115,25 +116,28 @@ func TestContextEndsBeforeTheLease(t *testing.T) {
 	})
 }
 
-// The second node is back with a tenth of the TTL left. Together with the first, it is a majority,
-// whatever has happened to the third.
+// The second node is back with at least a tenth of the TTL left. Together with the first, it is a
+// majority, although the third stays unavailable.
 func TestMajorityReturnsInTime(t *testing.T) {
 	for name, harm := range map[string]func(*process){
-		"the third stays down": func(p *process) { p.wires[2].Cut() },
-		"the third is closed":  func(p *process) { _ = p.clients[2].Close() },
+		"the third fails":     func(p *process) { p.wires[2].Cut() },
+		"the third is closed": func(p *process) { _ = p.clients[2].Close() },
+		"the third hangs":     func(p *process) { time.AfterFunc(3*ttl, p.wires[2].Hold().Go) },
 	} {
-		t.Run(name, func(t *testing.T) {
-			withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
-				a.take()
-				harm(a)
-				a.wires[1].Cut()
-				time.Sleep(ttl - ttl/10)
-				a.wires[1].Mend()
-				time.Sleep(2 * ttl)
-				require.NoError(t, a.Context().Err())
-				require.NoError(t, a.Unlock(t.Context()))
+		for outage := ttl * 66 / 100; outage <= ttl*90/100; outage += ttl * 3 / 100 {
+			t.Run(fmt.Sprint(name, "/", outage), func(t *testing.T) {
+				withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
+					a.take()
+					harm(a)
+					a.wires[1].Cut()
+					time.Sleep(outage)
+					a.wires[1].Mend()
+					time.Sleep(2 * ttl)
+					require.NoError(t, a.Context().Err())
+					require.NoError(t, a.Unlock(t.Context()))
+				})
 			})
-		})
+		}
 	}
 }
 

@@ -43,8 +43,8 @@ func (l *Lock) startRenewal(ctx context.Context, lease *lease) *renewal {
 	return r
 }
 
-// renewLoop renews the lease every third of its TTL. If a lease's last renewal fails, it retries
-// until the lease expires. The expiry timer does not depend on replies: it cancels Context when
+// renewLoop renews the lease every third of its TTL. If a renewal fails and the next would be too
+// late, it retries sooner. The expiry timer does not depend on replies: it cancels Context when
 // the last lease that the nodes granted is over.
 func (l *Lock) renewLoop(r *renewal, lease *lease) {
 	expiry := time.AfterFunc(time.Until(lease.validUntil()), func() { r.cancel(ErrLost) })
@@ -64,7 +64,7 @@ func (l *Lock) renewLoop(r *renewal, lease *lease) {
 		case l.denied(votes):
 			r.cancel(ErrLost)
 		case l.needsEarlyRetry(votes, sent, lease):
-			next.Reset(lease.ttl / 50)
+			next.Reset(lease.ttl / 50) // at most 16 times per lease
 		case !l.granted(votes): // the next renewal may still be in time
 		case lease.grant(sent):
 			expiry.Reset(time.Until(lease.validUntil()))
@@ -85,9 +85,10 @@ func (l *Lock) needsEarlyRetry(v votes, sent time.Time, lease *lease) bool {
 	return !nextRenewal.Before(lease.validUntil())
 }
 
-// extend has the current lease as its time limit, not the one that it requests.
+// extend waits for at most half of what is left of the current lease, so that a node that is down
+// cannot use up the time for counting the other replies, or for a retry.
 func (l *Lock) extend(ctx context.Context, lease *lease) votes {
-	ctx, cancel := context.WithDeadline(ctx, lease.validUntil())
+	ctx, cancel := context.WithTimeout(ctx, time.Until(lease.validUntil())/2)
 	defer cancel()
 	return l.runOnAll(ctx, lease, extend)
 }
