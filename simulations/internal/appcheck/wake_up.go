@@ -10,6 +10,9 @@ import (
 // A sleep can end at different times after the same steps for two reasons. With a random delay, the code waits at the same
 // lines for a different time, and cannot be explored. With a tie, such as a tick that coincides with a timeout, a select
 // has taken another case, so the code goes on to wait at another line.
+//
+// A random delay with only a few values can look like a tie, if each value has its own line, or if another goroutine
+// moves on between them. It is then treated as a random choice.
 
 // wakeUp is the end of a time in which all processes slept.
 type wakeUp struct {

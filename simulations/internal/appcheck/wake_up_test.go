@@ -101,7 +101,7 @@ func TestTiesWithADeadlineAreNoChoice(t *testing.T) {
 }
 
 // Even two different delays are refused, although a tie gives as many.
-func TestEveryJitterWithoutASeedIsRefused(t *testing.T) {
+func TestJitterWithFewValuesIsRefused(t *testing.T) {
 	for name, sleep := range map[string]func(context.Context, *redis.Client, time.Duration){
 		"a sleep": func(_ context.Context, _ *redis.Client, d time.Duration) { time.Sleep(d) },
 		"before a constant sleep": func(_ context.Context, _ *redis.Client, d time.Duration) {
