@@ -33,7 +33,7 @@ func (l *Lock) startWatchdog(
 }
 
 // renewLoop renews the lease immediately and then every third of its TTL.
-// If a lease's last renewal fails, it retries until the lease expires.
+// If a renewal fails and the next would be too late, it retries sooner.
 // It cancels w.ctx, the holder's context, as soon as the lock is lost.
 func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
 	// This timer cancels the context even if Redis never replies.
@@ -50,8 +50,8 @@ func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
 			go l.renewOnce(w.ctx, lease, lease.validUntil(), replies)
 		case reply := <-replies:
 			switch {
-			case reply.needsEarlyRetry(lease): // the next would be too late
-				next.Reset(lease.ttl / 50)
+			case reply.needsEarlyRetry(lease):
+				next.Reset(lease.ttl / 50) // at most 16 times per lease
 			case reply.err != nil: // the next renewal may still be in time
 			case !reply.extended: // the key no longer has our token
 				lose()
