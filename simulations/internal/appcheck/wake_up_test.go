@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	randv2 "math/rand/v2"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -49,7 +50,7 @@ func untilTimerInGoroutine(ctx context.Context, client *redis.Client, timeout ti
 // more, some time later. With the bug, it then works even without the lock.
 func waitsEndOnPolls(n int, wait limitedWait, hasBug bool) Program {
 	return func(run *Run) {
-		working := 0
+		var working atomic.Int32
 		for i := range n {
 			run.Process(func(ctx context.Context, client *redis.Client) {
 				if !wait(ctx, client, time.Duration(i+1)*backoff) {
@@ -58,11 +59,11 @@ func waitsEndOnPolls(n int, wait limitedWait, hasBug bool) Program {
 						return
 					}
 				}
-				if working++; working > 1 {
+				if working.Add(1) > 1 {
 					run.Fail("two holders")
 				}
 				time.Sleep(2 * time.Second)
-				working--
+				working.Add(-1)
 				client.Del(ctx, "lock")
 			})
 		}
