@@ -141,6 +141,19 @@ func TestMajorityReturnsInTime(t *testing.T) {
 	}
 }
 
+func TestNoRetriesIfAMajorityHangs(t *testing.T) {
+	withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
+		a.take()
+		sent := a.wires[0].Sent()
+		second, third := a.wires[1].Hold(), a.wires[2].Hold()
+		<-a.Context().Done()
+		require.Equal(t, sent+2, a.wires[0].Sent(), "only the regular renewals")
+		second.Go()
+		third.Go()
+		require.ErrorIs(t, a.Unlock(t.Context()), quorum.ErrLost)
+	})
+}
+
 func TestNoRetriesIfAMajorityIsClosed(t *testing.T) {
 	withThreeNodes(t, func(t *testing.T, n nodes, a, _ *process) {
 		a.take()

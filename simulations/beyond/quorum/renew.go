@@ -58,12 +58,12 @@ func (l *Lock) renewLoop(r *renewal, lease *lease) {
 			return
 		}
 		next.Reset(lease.ttl / 3)
-		sent := time.Now()
+		sent, stuck := time.Now(), l.stuck()
 		votes := l.extend(r.ctx, lease)
 		switch {
 		case l.denied(votes):
 			r.cancel(ErrLost)
-		case l.needsEarlyRetry(votes, sent, lease):
+		case !stuck && l.needsEarlyRetry(votes, sent, lease):
 			next.Reset(lease.ttl / 50) // at most 16 times per lease
 		case !l.granted(votes): // the next renewal may still be in time
 		case lease.grant(sent):
@@ -83,6 +83,16 @@ func (l *Lock) needsEarlyRetry(v votes, sent time.Time, lease *lease) bool {
 	}
 	nextRenewal := sent.Add(lease.ttl / 3)
 	return !nextRenewal.Before(lease.validUntil())
+}
+
+// stuck reports whether so many nodes still hang in an earlier command that the others are no
+// majority. Early retries would only wait behind those commands.
+func (l *Lock) stuck() bool {
+	free := len(l.nodes)
+	for _, n := range l.nodes {
+		free -= len(n.inFlight)
+	}
+	return free < l.quorum()
 }
 
 // extend waits for at most half of what is left of the current lease, so that a node that is down
