@@ -1,0 +1,60 @@
+package preflight
+
+import (
+	"slices"
+	"time"
+
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/trace"
+	"redislocklab/simulations/world"
+)
+
+// An Actor's methods return as soon as the lock sleeps, which it may do even before its first command. The checks use
+// these methods instead, so that they don't read a result before the call has returned.
+
+// acquire uses Lock if there is one, because a lock may renew its lease only then.
+func (c *checks) acquire(a *world.Actor) {
+	c.beginAcquire(a)
+	c.finish(a)
+}
+
+// contend is acquire while another process holds the lock, so it waits only for the first command. A waiter that
+// sends none within judge.Promptly breaks bounded-wait anyway.
+func (c *checks) contend(a *world.Actor) {
+	c.beginAcquire(a)
+	hasAttempted := func(e trace.Event) bool { return e.Actor == a.Name && (e.Kind == trace.Carried || e.Kind == trace.Sent) }
+	c.advanceWhile(judge.Promptly, func() bool { return a.InCall() && !slices.ContainsFunc(c.Trace(), hasAttempted) })
+}
+
+func (c *checks) beginAcquire(a *world.Actor) {
+	if c.seen.Waits {
+		a.Lock(world.TTL, world.TTL)
+	} else {
+		a.TryLock(world.TTL)
+	}
+}
+
+func (c *checks) tryLock(a *world.Actor, ttl time.Duration) {
+	a.TryLock(ttl)
+	c.finish(a)
+}
+
+// unlock releases the lock if the process has acquired it. Other processes need not be able to call Unlock.
+func (c *checks) unlock(a *world.Actor) {
+	if c.entered(a) {
+		a.Unlock()
+		c.finish(a)
+	}
+}
+
+// finish gives the process's call half a lease to return.
+func (c *checks) finish(a *world.Actor) { c.advanceWhile(world.TTL/2, a.InCall) }
+
+// advanceWhile lets time pass while the condition is true, up to the limit. Its steps are short, because the checks
+// rely on how much of a new lease is left afterwards.
+func (c *checks) advanceWhile(limit time.Duration, condition func() bool) {
+	const step = 10 * time.Millisecond
+	for passed := time.Duration(0); passed < limit && condition(); passed += step {
+		c.Advance(step)
+	}
+}
