@@ -124,6 +124,8 @@
 //     Explore fixes the seed, so only one sequence of delays is tried. The seed
 //     affects the whole test binary, so such runs execute one at a time, even
 //     with t.Parallel.
+//   - A rare random delay goes unnoticed if it occurs in none of the runs that
+//     Explore compares.
 //   - A client stored in a package variable cannot be used with the Crash fault
 //     or in a later run.
 //   - A panic in a goroutine started by your code crashes the test binary.

@@ -132,3 +132,48 @@ func TestJitterWithFewValuesIsRefused(t *testing.T) {
 		}
 	}
 }
+
+// exploreSleepByRun explores two processes that end with a sleep, which can depend on the number of the run. Probes have
+// no number, because they are not compared with other runs.
+func exploreSleepByRun(t *testing.T, sleep func(nth int)) (Result, error) {
+	bounds, runs := within(0, 0), 0
+	bounds.RepeatsSmallSearch = true
+	return Explore(t, func(run *Run) {
+		if !run.x.plan.probe {
+			runs++
+		}
+		work := func(ctx context.Context, _ *redis.Client) {
+			Step(ctx, "read")
+			Step(ctx, "write")
+			sleep(runs)
+		}
+		processes(work, work)(run)
+	}, bounds)
+}
+
+// The delay is longer in just one run, so no repetition can see it again.
+func TestRareJitterIsRefused(t *testing.T) {
+	for _, chosen := range []int{1, 2, 5, 30} {
+		_, err := exploreSleepByRun(t, func(nth int) {
+			delay := backoff
+			if nth == chosen {
+				delay *= 2
+			}
+			time.Sleep(delay)
+		})
+		require.EqualError(t, err, randomDelay, "in run %d", chosen)
+	}
+}
+
+// The second line appears only after the runs that are executed twice, and after the last branch of the search.
+func TestSleepsOnDifferentLinesAreARandomChoice(t *testing.T) {
+	result, err := exploreSleepByRun(t, func(nth int) {
+		if nth > 3*repeatedRuns && nth%2 == 0 {
+			time.Sleep(2 * backoff)
+			return
+		}
+		time.Sleep(backoff)
+	})
+	require.NoError(t, err)
+	require.True(t, result.Random)
+}
