@@ -33,7 +33,9 @@ var ErrLost = errors.New("lock: lost, the lease could not be kept")
 // It has no fencing token (Kleppmann, "How to do distributed locking", 2016).
 //
 // A renewal waits for the previous command of its node, so a dead connection can let the key expire
-// there. Give the clients a ReadTimeout of at most a quarter of the TTL.
+// there. Give the clients a ReadTimeout of at most a quarter of the TTL. While a majority of the nodes
+// hangs, a failed renewal is not retried early, so the lease can be lost even if they return
+// before it expires.
 type Lock struct {
 	nodes []*node
 	name  string
