@@ -22,7 +22,9 @@ func (c *checks) acquire(a *world.Actor) {
 // sends none within judge.Promptly breaks bounded-wait anyway.
 func (c *checks) contend(a *world.Actor) {
 	c.beginAcquire(a)
-	hasAttempted := func(e trace.Event) bool { return e.Actor == a.Name && (e.Kind == trace.Carried || e.Kind == trace.Sent) }
+	hasAttempted := func(e trace.Event) bool {
+		return e.Actor == a.Name && (e.Kind == trace.Carried || e.Kind == trace.Sent)
+	}
 	c.advanceWhile(judge.Promptly, func() bool { return a.InCall() && !slices.ContainsFunc(c.Trace(), hasAttempted) })
 }
 
