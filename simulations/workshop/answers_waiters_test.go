@@ -1,10 +1,27 @@
 package workshop
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 const (
 	lockHead = "func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {\n"
 	polls    = "Pub/Sub"
+
+	tickFirst = `	ticker := time.NewTicker(450 * time.Millisecond)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-ticker.C:
+			if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
+				return err
+			}
+		}
+	}
+`
 )
 
 // waiters has answers to exercise 4 on both sides of the limits of its two steps.
@@ -15,6 +32,8 @@ var waiters = []answer{
 	pausing("pauses that grow slowly", "the rules of step 1", "time.Duration(n+1) * 15 * time.Millisecond"),
 	pausing("pauses of 550ms", "the rules of step 1", "550 * time.Millisecond"),
 	pausing("a pause of 9s", "handoff", "9 * time.Second"),
+	{exercise: 4, name: "a tick before the first attempt", breaks: "the rules of step 2", advice: polls, edits: []edit{{"body Lock", tickFirst}}},
+	{exercise: 5, name: "a tick before the first attempt", solved: true, edits: []edit{{"body Lock", tickFirst}}},
 	{exercise: 4, name: "polling behind a PING", breaks: "the rules of step 2", advice: polls, edits: []edit{{waitLoop, `
 	for {
 		pipeline := l.client.Pipeline()
@@ -78,6 +97,61 @@ func (l *Lock) push(ctx context.Context, list string) error {
 }
 `},
 	}},
+}
+
+// lateReplies has solutions whose Lock can return before the reply to its last attempt has arrived.
+var lateReplies = []answer{
+	{exercise: 4, name: "an abandoned goroutine", solved: true, breaks: "the contract", rule: releaseAdvice, story: "the key is still there", edits: wrapLock(abandons)},
+	{exercise: 5, name: "an abandoned goroutine", solved: true, breaks: "the rest of the contract", rule: releaseAdvice, edits: wrapLock(abandons)},
+	{exercise: 4, name: "an abandoned goroutine, only for the wait", solved: true, breaks: "the contract", rule: releaseAdvice,
+		edits: wrapLock("if taken, err := l.TryLock(ctx, ttl); taken || err != nil {\nreturn err\n}\n" + abandons)},
+	{exercise: 4, name: "an abandoned goroutine that begins with a sleep", solved: true, breaks: "the contract", rule: releaseAdvice,
+		edits: wrapLock(strings.Replace(abandons, "done <-", "time.Sleep(300 * time.Millisecond)\ndone <-", 1))},
+	{exercise: 4, name: "an error instead of a late success", solved: true, breaks: "the contract", rule: releaseAdvice,
+		edits: wrapLock("return errors.Join(l.wait(ctx, ttl), ctx.Err())\n")},
+	{exercise: 8, name: "a late success that is not released", solved: true, breaks: "wait-budget", edits: []edit{{"_ = l.release(ctx) //", "//"}}},
+
+	// These follow the rule's advice.
+	{exercise: 4, name: "a goroutine that is awaited", solved: true, edits: wrapLock(strings.Replace(abandons, "return ctx.Err()", "return <-done", 1))},
+	{exercise: 4, name: "a late success that is released", solved: true, edits: wrapLock(releasesLateSuccess)},
+	{exercise: 5, name: "a late success that is released", solved: true, edits: wrapLock(releasesLateSuccess)},
+}
+
+const (
+	releaseAdvice = "wait for the attempt, or release what it acquires"
+
+	abandons = `done := make(chan error, 1)
+go func() { done <- l.wait(ctx, ttl) }()
+select {
+case err := <-done:
+	return err
+case <-ctx.Done():
+	return ctx.Err()
+}
+`
+	releasesLateSuccess = `done := make(chan error)
+go func() {
+	err := l.wait(ctx, ttl)
+	select {
+	case done <- err:
+	case <-ctx.Done():
+		if err == nil {
+			_ = l.Unlock(ctx)
+		}
+	}
+}()
+select {
+case err := <-done:
+	return err
+case <-ctx.Done():
+	return ctx.Err()
+}
+`
+)
+
+// wrapLock renames Lock to wait, and adds a Lock with this body.
+func wrapLock(body string) []edit {
+	return []edit{{lockHead, lockHead + body + "}\n\n" + strings.Replace(lockHead, ") Lock(", ") wait(", 1)}}
 }
 
 // pausing returns an answer that polls with this pause after attempt n.
