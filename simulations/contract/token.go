@@ -39,7 +39,7 @@ func (rt *ruleTest) wholeToken() {
 	other := value[:len(value)-1] + last
 	rt.noError(rt.observer.Set(rt.ctx, rt.key(), other, lease).Err(), "SET")
 	err := p.Unlock(rt.ctx)
-	rt.equal(other, rt.observer.Get(rt.ctx, rt.key()).Val(), i18n.Mark("value of the key after Unlock with a token that differs in one letter"))
+	rt.hasValue(other, i18n.Mark("value of the key after Unlock with a token that differs in one letter"))
 	rt.isError(err, rt.errs.NotHeld, "Unlock with a token that differs in one letter")
 	rt.noError(rt.observer.Del(rt.ctx, rt.key()).Err(), "DEL")
 }

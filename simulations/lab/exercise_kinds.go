@@ -94,7 +94,7 @@ func (l *Lab) lockRemarks(e workshop.Exercise, j userlock.Judged) (text string) 
 		if e.Race == "misdelete" { // that race has a slow holder
 			untried = i18n.Text("a pause inside Unlock, during which the lease expires")
 		}
-		text += i18n.Sprintf("Not tried: %s. In that case the lock still breaks, as stage %s does (`%s`). A later stage fixes this.",
+		text += i18n.Sprintf("Not tried: %s. In that case, stage %s's lock still breaks (`%s`). A later stage fixes this.",
 			untried, stage, commands.Make("explore", stage)) + "\n\n"
 	}
 	for _, f := range j.Findings {

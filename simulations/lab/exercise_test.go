@@ -141,6 +141,7 @@ func TestExerciseNamesWhatItOmits(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, []byte(answer), 0o644))
 	text := lab.run(nil, "exercise", "2")
 	require.Contains(t, text, "Not tried: a pause inside Unlock, during which the lease expires.")
+	require.Contains(t, text, "stage 2's lock still breaks", "the reader's lock may not")
 	require.Contains(t, text, noOrphanMeans())
 	text = lab.run(nil, "compare", "2")
 	require.Contains(t, text, "as good as the answer")

@@ -69,6 +69,12 @@ var beginners = []answer{
 		transcript: "A    EVAL KEYS[1] = stock ARGV[1] = <token1> -> 0\n",
 		edits:      []edit{{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{l.name}, l.token).Int64()\n"}},
 	}, {
+		exercise: 3, name: "tokens compared as numbers", breaks: "the contract", story: "got no value, because the key is gone",
+		edits: []edit{
+			{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{key(l.name)}, l.token).Int64()\n"},
+			{"redis.call('GET', KEYS[1]) == ARGV[1]", "tonumber(redis.call('GET', KEYS[1])) == tonumber(ARGV[1])"},
+		},
+	}, {
 		exercise: 3, name: "prints in a rule", breaks: "the contract", rule: "one character differs", onlyPrinted: "unlock",
 		edits: []edit{{getCompareDel, "println(\"unlock\")\ndeleted, err := l.client.Del(ctx, key(l.name)).Result()\n"}},
 	}, {
