@@ -1,11 +1,8 @@
 package preflight
 
 import (
-	"slices"
 	"time"
 
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/trace"
 	"redislocklab/simulations/world"
 )
 
@@ -16,16 +13,6 @@ import (
 func (c *checks) acquire(a *world.Actor) {
 	c.beginAcquire(a)
 	c.finish(a)
-}
-
-// contend is acquire while another process holds the lock, so it waits only for the first command. A waiter that
-// sends none within judge.Promptly breaks bounded-wait anyway.
-func (c *checks) contend(a *world.Actor) {
-	c.beginAcquire(a)
-	hasAttempted := func(e trace.Event) bool {
-		return e.Actor == a.Name && (e.Kind == trace.Carried || e.Kind == trace.Sent)
-	}
-	c.advanceWhile(judge.Promptly, func() bool { return a.InCall() && !slices.ContainsFunc(c.Trace(), hasAttempted) })
 }
 
 func (c *checks) beginAcquire(a *world.Actor) {

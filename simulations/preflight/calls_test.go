@@ -119,10 +119,10 @@ func withDelay(subject locks.Subject, method string, delay func()) locks.Subject
 	return toy.Only(subject, toy.Offers{Waits: waits, Tells: tells})
 }
 
-// roundsUp reports no loss, but its Context makes the rounding matter.
+// roundsUp rounds its TTL to whole seconds. It has a Context, because Result.Odd is set only for such locks.
 var roundsUp = toy.Locker{
 	Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
-		return l.Client.SetNX(ctx, l.Key, l.Token, (ttl + 2*time.Second - 1).Truncate(2*time.Second)).Result()
+		return l.Client.SetNX(ctx, l.Key, l.Token, (ttl + time.Second - 1).Truncate(time.Second)).Result()
 	},
 	Tell: func(*toy.Locker) context.Context { return context.Background() },
 }
@@ -171,6 +171,14 @@ func TestQueueIsNoticedAfterADelay(t *testing.T) {
 		found := preflight.Check(t, withDelay(queue.Subject(), "Lock", delay))
 		require.Nil(t, found.Said, name)
 		require.NotNil(t, found.Admission, name)
+
+		looksFirst := queue
+		looksFirst.Wait = func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
+			l.Client.Exists(ctx, l.Key)
+			delay()
+			return queue.Wait(ctx, l, ttl)
+		}
+		require.NotNil(t, preflight.Check(t, looksFirst.Subject()).Admission, "%s after another command", name)
 	}
 }
 

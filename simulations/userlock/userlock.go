@@ -63,7 +63,8 @@
 //     TTL, others may take it over once that TTL has passed. The judge does not test that takeover, and says so. A lock
 //     that ignores the TTL must keep others out until its key expires, so it may get a false alarm if it has an earlier
 //     deadline of its own.
-//   - A call that needs more than five seconds to acquire a free lock counts as one that cannot acquire it.
+//   - A call that needs more than five seconds to acquire a free lock counts as one that cannot acquire it. If TryLock
+//     sleeps, the lock is judged only if its key shows its owner and its lease.
 //   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.
