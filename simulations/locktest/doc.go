@@ -125,7 +125,7 @@
 //     affects the whole test binary, so such runs execute one at a time, even
 //     with t.Parallel.
 //   - A rare random delay goes unnoticed if it occurs in none of the runs that
-//     Explore compares.
+//     Explore compares, or only after several random choices of a select.
 //   - A client stored in a package variable cannot be used with the Crash fault
 //     or in a later run.
 //   - A panic in a goroutine started by your code crashes the test binary.

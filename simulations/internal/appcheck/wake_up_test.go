@@ -151,28 +151,57 @@ func exploreSleepByRun(t *testing.T, sleep func(nth int)) (Result, error) {
 	}, bounds)
 }
 
-// The delay is longer in just one run, so no repetition can see it again.
+// delayIn returns a delay that is longer in just the chosen run, so no repetition can see it again.
+func delayIn(chosen, nth int) time.Duration {
+	if nth == chosen {
+		return 3 * backoff
+	}
+	return backoff
+}
+
 func TestRareJitterIsRefused(t *testing.T) {
 	for _, chosen := range []int{1, 2, 5, 30} {
-		_, err := exploreSleepByRun(t, func(nth int) {
-			delay := backoff
-			if nth == chosen {
-				delay *= 2
-			}
-			time.Sleep(delay)
-		})
+		_, err := exploreSleepByRun(t, func(nth int) { time.Sleep(delayIn(chosen, nth)) })
 		require.EqualError(t, err, randomDelay, "in run %d", chosen)
 	}
 }
 
-// The second line appears only after the runs that are executed twice, and after the last branch of the search.
-func TestSleepsOnDifferentLinesAreARandomChoice(t *testing.T) {
-	result, err := exploreSleepByRun(t, func(nth int) {
-		if nth > 3*repeatedRuns && nth%2 == 0 {
-			time.Sleep(2 * backoff)
-			return
-		}
+// chooses stands for a select with a tie. Its two cases sleep for different times, on different lines.
+func chooses(first bool) {
+	if first {
 		time.Sleep(backoff)
+		return
+	}
+	time.Sleep(2 * backoff)
+}
+
+// The tests below vary only the runs after this one. These are executed just once, and their sleeps come after the last
+// branch of the search, so only the comparison of wake-ups can notice a difference.
+const lateRun = 3 * repeatedRuns
+
+// Only every fourth run reaches the sleep that has the delay.
+func TestRareJitterAfterATieIsRefused(t *testing.T) {
+	_, err := exploreSleepByRun(t, func(nth int) {
+		chooses(nth <= lateRun || nth%4 == 0)
+		time.Sleep(delayIn(2*lateRun, nth))
+	})
+	require.EqualError(t, err, randomDelay)
+}
+
+func TestRareOutcomeOfATieIsARandomChoice(t *testing.T) {
+	for _, period := range []int{2, 64} { // one tie, and six in a row
+		result, err := exploreSleepByRun(t, func(nth int) { chooses(nth <= lateRun || nth%period != 0) })
+		require.NoError(t, err, "one run in %d", period)
+		require.True(t, result.Random)
+	}
+}
+
+// After many ties, a sleep may never recur. Here, no later run reaches it.
+func TestSleepThatDoesNotRecurIsNoJitter(t *testing.T) {
+	result, err := exploreSleepByRun(t, func(nth int) {
+		if nth <= lateRun {
+			chooses(nth != lateRun)
+		}
 	})
 	require.NoError(t, err)
 	require.True(t, result.Random)
