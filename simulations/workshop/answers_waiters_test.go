@@ -118,7 +118,7 @@ var lateReplies = []answer{
 }
 
 const (
-	releaseAdvice = "wait for the attempt, or release what it acquires"
+	releaseAdvice = "wait for the attempt and return its result, or release what it acquires"
 
 	abandons = `done := make(chan error, 1)
 go func() { done <- l.wait(ctx, ttl) }()
