@@ -126,6 +126,8 @@
 //     with t.Parallel.
 //   - A rare random delay goes unnoticed if it occurs in none of the runs that
 //     Explore compares, or only after several random choices of a select.
+//     Conversely, a very rare outcome of such choices can be refused as a
+//     random delay.
 //   - A client stored in a package variable cannot be used with the Crash fault
 //     or in a later run.
 //   - A panic in a goroutine started by your code crashes the test binary.
