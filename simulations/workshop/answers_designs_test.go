@@ -140,7 +140,7 @@ var otherDesigns = []answer{
 `}}},
 	{exercise: 4, name: "a goroutine that ends soon after the wait", breaks: "the rules of step 2", advice: polls, edits: []edit{{waitLoop, waitInGoroutine}}},
 	{exercise: 4, name: "a goroutine that continues after the wait", breaks: "the contract", edits: []edit{{waitLoop,
-		strings.Replace(waitInGoroutine, "TryLock(ctx", "TryLock(context.WithoutCancel(ctx)", 1)}}},
+		strings.NewReplacer("TryLock(ctx", "TryLock(context.WithoutCancel(ctx)", "_ = l.Unlock(ctx)", "").Replace(waitInGoroutine)}}},
 
 	{exercise: 5, name: "a context that ends 10% early", edits: append(slices.Clone(watchdog), edit{"ttl / 100 * 99", "ttl / 10 * 9"})},
 	{exercise: 5, name: "a first renewal after an hour", breaks: "the rules of step 1", advice: "sent no renewal", transcript: "A    TryLock(200ms) = true",
@@ -167,11 +167,17 @@ var otherDesigns = []answer{
 		edit{"errors.Join(ErrNotHeld, lost)", "ErrNotHeld"})},
 }
 
-const waitInGoroutine = `	result := make(chan error, 1)
+const waitInGoroutine = `	result := make(chan error)
 	go func() {
 		for {
 			if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
-				result <- err
+				select {
+				case result <- err:
+				case <-ctx.Done():
+					if taken {
+						_ = l.Unlock(ctx)
+					}
+				}
 				return
 			}
 			time.Sleep(50 * time.Millisecond)
