@@ -75,6 +75,11 @@ var lateMistakes = []answer{
 	{exercise: 4, name: "a misread reply in a lock without a watchdog", solved: true, breaks: "the contract", advice: "the release's return value",
 		edits: []edit{{"deleted == 0", "deleted != 0"}}},
 
+	afterStep3("a renewal that deletes the key", "overrun", "", deletesKey),
+	afterStep3("a successful renewal that replies 0", "the rules of step 1", "", edit{"return redis.call('PEXPIRE'", "redis.call('PEXPIRE'"}),
+	reachesNoRenewalBeforeStep1("a prompt Lock"),
+	reachesNoRenewalBeforeStep1("a Lock that notices its context late", edit{"body Lock", sleepsBetweenAttempts}),
+
 	afterStep3("a timer that is never reset", "the rules of step 1", "move the timer", neverReset),
 	afterStep3("a misread reply to a renewal", "the rules of step 1", "reads the renewal's reply",
 		edit{"\t\tdefault:\n", "\t\tcase extended == ttl.Milliseconds():\n"}),
@@ -92,12 +97,29 @@ var lateMistakes = []answer{
 const (
 	resetTimer  = "expiry.Reset(timeLeft(sent, ttl))"
 	renewalsEnd = "return redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend\nreturn 0"
+
+	sleepsBetweenAttempts = `for ; ; time.Sleep(100 * time.Millisecond) {
+if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
+return err
+}
+}
+`
 )
 
 var (
 	anyCause   = edit{"body stop", "w.cancel(ErrNotHeld)\n<-w.done\nreturn context.Cause(w.ctx)\n"}
 	neverReset = edit{resetTimer, ""}
+	deletesKey = edit{"redis.call('PEXPIRE', KEYS[1], ARGV[2])", "redis.call('DEL', KEYS[1])"}
 )
+
+// reachesNoRenewalBeforeStep1 returns an answer that panics when a renewal reaches Redis. That must first happen in the race
+// of step 1, or a wrong renewal could break a rule that is about something else.
+func reachesNoRenewalBeforeStep1(name string, edits ...edit) answer {
+	panics := edit{"\t\tswitch {\n", "if err == nil {\npanic(\"renewed\")\n}\nswitch {\n"}
+	a := afterStep3("no renewal before step 1, with "+name, "overrun", "", append(edits, panics)...)
+	a.crash = "renewed"
+	return a
+}
 
 // afterStep3 returns the answer of exercise 5's third hint with a mistake.
 func afterStep3(name, breaks, advice string, edits ...edit) answer {
