@@ -77,6 +77,11 @@ var lateMistakes = []answer{
 
 	afterStep3("a renewal that deletes the key", "overrun", "", deletesKey),
 	afterStep3("a successful renewal that replies 0", "the rules of step 1", "", edit{"return redis.call('PEXPIRE'", "redis.call('PEXPIRE'"}),
+	afterStep3("EXPIRE with whole seconds", "the rules of step 1", inSeconds, usesExpire, renewsWith("int(ttl.Seconds())")),
+	afterStep3("EXPIRE with a fraction", "the rules of step 1", inSeconds, usesExpire, renewsWith("ttl.Seconds()")),
+	afterStep3("EXPIRE with seconds that are rounded up", "the rules of step 1", inSeconds, usesExpire, renewsWith("max(1, int(ttl.Seconds()))")),
+	afterStep3("PEXPIRE with whole seconds", "overrun", inSeconds, renewsWith("int(ttl.Seconds())")),
+	afterStep3("a renewal for twice the TTL", "the rules of step 1", "", renewsWith("2*ttl.Milliseconds()")),
 	reachesNoRenewalBeforeStep1("a prompt Lock"),
 	reachesNoRenewalBeforeStep1("a Lock that notices its context late", edit{"body Lock", sleepsBetweenAttempts}),
 
@@ -95,6 +100,7 @@ var lateMistakes = []answer{
 }
 
 const (
+	inSeconds   = "PEXPIRE takes milliseconds"
 	resetTimer  = "expiry.Reset(timeLeft(sent, ttl))"
 	renewalsEnd = "return redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend\nreturn 0"
 
@@ -110,7 +116,10 @@ var (
 	anyCause   = edit{"body stop", "w.cancel(ErrNotHeld)\n<-w.done\nreturn context.Cause(w.ctx)\n"}
 	neverReset = edit{resetTimer, ""}
 	deletesKey = edit{"redis.call('PEXPIRE', KEYS[1], ARGV[2])", "redis.call('DEL', KEYS[1])"}
+	usesExpire = edit{"'PEXPIRE'", "'EXPIRE'"}
 )
+
+func renewsWith(ttl string) edit { return edit{"token, ttl.Milliseconds()", "token, " + ttl} }
 
 // reachesNoRenewalBeforeStep1 returns an answer that panics when a renewal reaches Redis. That must first happen in the race
 // of step 1, or a wrong renewal could break a rule that is about something else.

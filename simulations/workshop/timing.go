@@ -2,6 +2,7 @@ package workshop
 
 import (
 	"slices"
+	"time"
 
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
@@ -23,6 +24,14 @@ func timingMistake(f userlock.Finding) string {
 		return unnoticedExpiry(run[:len(run)-1], end)
 	}
 	return ""
+}
+
+// renewsForMilliseconds reports whether a command has cut the lease to a thousandth of the TTL, as PEXPIRE does when it
+// gets seconds.
+func renewsForMilliseconds(f userlock.Finding) bool {
+	return f.Run != nil && slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool {
+		return e.Kind == trace.Carried && e.DoingOf(e.Actor) == trace.Working && (e.Ends-e.At).Round(time.Millisecond) == f.Lease/1000
+	})
 }
 
 // missedRelease explains why the last message woke no waiter. The event at index freed has made the lock free.
