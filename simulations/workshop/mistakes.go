@@ -38,6 +38,9 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 			"PEXPIRE takes milliseconds, so use that command and pass it ttl.Milliseconds().")
 	case f.Cause == cause.ParsesOK:
 		return i18n.Text("SET replies with OK or nil, which Bool and Int can't parse. Call Err instead: it returns nil if the key was set, and redis.Nil if the key already exists.")
+	case f.Cause == cause.NotWrapped:
+		return i18n.Text("The error has the expected text, but errors.Is can't find the expected error in it. " +
+			"Return that error itself, or wrap it with %w in fmt.Errorf.")
 	case f.Cause == cause.NoRenewal:
 		return i18n.Text("The holder sent no renewal before its lease expired. Does the watchdog wait longer than a third of the TTL? " +
 			"If not, check that it starts and that nothing stops it early, such as a defer outside its goroutine.")
