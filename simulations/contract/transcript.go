@@ -108,6 +108,9 @@ func (t *transcript) withCalls() string {
 func (t *transcript) stillWaiting() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	if len(t.running) == 0 { // the call has returned just as its time was up
+		return i18n.Text("no result before the time was up")
+	}
 	var calls []string
 	for _, c := range t.running {
 		calls = append(calls, i18n.Sprintf("%s is still waiting in %s", c.process, c.method))

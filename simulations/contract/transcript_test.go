@@ -32,6 +32,14 @@ func TestTranscriptShowsTimesInWholeMilliseconds(t *testing.T) {
 
 var wholeMilliseconds = regexp.MustCompile(`^ *\d+(\.\d{1,3})?s A`)
 
+func TestTranscriptSaysWhatHasNotReturned(t *testing.T) {
+	lines, lock := new(transcript), call{"B", "Lock", "10s"}
+	lines.recordCall(lock)
+	require.Equal(t, "no result: B is still waiting in Lock", lines.stillWaiting())
+	lines.recordResult(lock, nil)
+	require.Equal(t, "no result before the time was up", lines.stillWaiting())
+}
+
 func TestTranscriptFindsCommonMistakes(t *testing.T) {
 	ctx, wrapped := t.Context(), fmt.Errorf("lock: %v", redis.Nil)
 	for _, c := range []struct {
