@@ -110,15 +110,21 @@ var lateReplies = []answer{
 	{exercise: 4, name: "an error instead of a late success", solved: true, breaks: "the contract", rule: releaseAdvice,
 		edits: wrapLock("return errors.Join(l.wait(ctx, ttl), ctx.Err())\n")},
 	{exercise: 8, name: "a late success that is not released", solved: true, breaks: "wait-budget", edits: []edit{{"_ = l.release(ctx) //", "//"}}},
+	{exercise: 4, name: "a release that keeps the token", solved: true, breaks: "the contract", rule: releaseAdvice, story: "on the same *Lock",
+		edits: afterLateSuccess("l.release(context.Background(), l.token)")},
+	{exercise: 5, name: "a release that keeps the token", solved: true, breaks: "the rest of the contract", rule: releaseAdvice, story: "on the same *Lock",
+		edits: afterLateSuccess("l.watch.Load().stop()\nl.release(ctx, l.token)")},
 
 	// These follow the rule's advice.
+	{exercise: 4, name: "Unlock after a late success", solved: true, edits: afterLateSuccess("l.Unlock(ctx)")},
+	{exercise: 5, name: "Unlock after a late success", solved: true, edits: afterLateSuccess("l.Unlock(ctx)")},
 	{exercise: 4, name: "a goroutine that is awaited", solved: true, edits: wrapLock(strings.Replace(abandons, "return ctx.Err()", "return <-done", 1))},
 	{exercise: 4, name: "a late success that is released", solved: true, edits: wrapLock(releasesLateSuccess)},
 	{exercise: 5, name: "a late success that is released", solved: true, edits: wrapLock(releasesLateSuccess)},
 }
 
 const (
-	releaseAdvice = "wait for the attempt and return its result, or release what it acquires"
+	releaseAdvice = "wait for the attempt and return its result, or call Unlock if it succeeds"
 
 	abandons = `done := make(chan error, 1)
 go func() { done <- l.wait(ctx, ttl) }()
@@ -148,6 +154,11 @@ case <-ctx.Done():
 }
 `
 )
+
+// afterLateSuccess makes Lock run this code and return an error if it acquires the lock after its context is done.
+func afterLateSuccess(code string) []edit {
+	return wrapLock("err := l.wait(ctx, ttl)\nif err == nil && ctx.Err() != nil {\n" + code + "\nreturn ctx.Err()\n}\nreturn err\n")
+}
 
 // wrapLock renames Lock to wait, and adds a Lock with this body.
 func wrapLock(body string) []edit {
