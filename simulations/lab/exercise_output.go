@@ -260,11 +260,15 @@ func stepProgress(e workshop.Exercise, j userlock.Judged) (text string) {
 	return text
 }
 
-// failsOutsideSteps reports whether the failed check is one that the starter passes: the contract, or an earlier race.
+// failsOutsideSteps reports whether the failed check is one that the starter passes: the contract, an earlier race, or
+// the promise of a prompt handoff in an exercise that is not about it.
 func failsOutsideSteps(e workshop.Exercise, j userlock.Judged) bool {
 	last := j.Last()
 	if last.Race != "" {
 		return slices.Contains(e.Earlier, last.Race)
+	}
+	if last.Invariant == judge.BoundedWait && slices.Contains(e.Earlier, "handoff") {
+		return true
 	}
 	return last.Step != "" && last.Group == 0 && last.Bounds == nil
 }

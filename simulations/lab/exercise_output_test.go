@@ -46,6 +46,8 @@ func TestOnlyAFailedCheckOfAStepOpensIt(t *testing.T) {
 			own.Step = "a check"
 			require.NotEmpty(t, progress(own))
 		}
+		slowWaiter := userlock.Finding{Step: "a check", Bounds: &explorer.Bounds{}, Invariant: judge.BoundedWait}
+		require.Equal(t, e.Number == 4, progress(slowWaiter) != "", "only exercise 4 is about the waiter")
 	}
 }
 

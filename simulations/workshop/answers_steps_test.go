@@ -2,6 +2,7 @@ package workshop
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -75,7 +76,7 @@ var lateMistakes = []answer{
 	{exercise: 4, name: "a misread reply in a lock without a watchdog", solved: true, breaks: "the contract", advice: "the release's return value",
 		edits: []edit{{"deleted == 0", "deleted != 0"}}},
 
-	afterStep3("a renewal that deletes the key", "overrun", "", deletesKey),
+	afterStep3("a renewal that deletes the key", "the rules of step 1", "", deletesKey),
 	afterStep3("a successful renewal that replies 0", "the rules of step 1", "", edit{"return redis.call('PEXPIRE'", "redis.call('PEXPIRE'"}),
 	afterStep3("EXPIRE with whole seconds", "the rules of step 1", inSeconds, usesExpire, renewsWith("int(ttl.Seconds())")),
 	afterStep3("EXPIRE with a fraction", "the rules of step 1", inSeconds, usesExpire, renewsWith("ttl.Seconds()")),
@@ -133,6 +134,22 @@ func reachesNoRenewalBeforeStep1(name string, edits ...edit) answer {
 // afterStep3 returns the answer of exercise 5's third hint with a mistake.
 func afterStep3(name, breaks, advice string, edits ...edit) answer {
 	return answer{exercise: 5, name: name, breaks: breaks, advice: advice, edits: slices.Concat(thirdHintOf5, edits)}
+}
+
+// slowPolling has correct watchdogs, next to a Lock that polls too slowly.
+var slowPolling = []answer{
+	pollsSlowly("500ms", edit{"400 * time.Millisecond", "500 * time.Millisecond"}),
+	pollsSlowly("2s", edit{"400 * time.Millisecond", "2 * time.Second"}),
+	pollsSlowly("500ms, beginning with a tick", beginsWithTick("500")),
+	pollsSlowly("900ms, beginning with a tick", beginsWithTick("900")),
+}
+
+func pollsSlowly(pause string, lock edit) answer {
+	return afterStep3("an attempt every "+pause, everyPromise.String(), "The mistake is in Lock", lock)
+}
+
+func beginsWithTick(milliseconds string) edit {
+	return edit{"body Lock", strings.Replace(tickFirst, "450", milliseconds, 1)}
 }
 
 // sharedMutex has watchdogs that need the mutex which Unlock holds while it waits for them.

@@ -26,6 +26,16 @@ func timingMistake(f userlock.Finding) string {
 	return ""
 }
 
+// slowWaiter says where to look if a waiter is late in the exercise about the watchdog, or returns "".
+func (e Exercise) slowWaiter(f userlock.Finding) string {
+	isLate := func(e trace.Event) bool { return e.Conflict.Kind == trace.FreeTooLong }
+	if !slices.Contains(e.methods, contextMethod) || f.Run == nil || !slices.ContainsFunc(f.Run.Trace, isLate) {
+		return ""
+	}
+	return i18n.Text("The mistake is in Lock, not in the watchdog: a waiter must acquire a free lock in less than half a second. " +
+		"If Lock polls, shorten the pause between its attempts.")
+}
+
 // renewsForMilliseconds reports whether a command has cut the lease to a thousandth of the TTL, as PEXPIRE does when it
 // gets seconds.
 func renewsForMilliseconds(f userlock.Finding) bool {
