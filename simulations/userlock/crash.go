@@ -1,16 +1,12 @@
 package userlock
 
 import (
-	"cmp"
-	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
-	"redislocklab/simulations/stacktrace"
 )
 
 // exit explains why a child process has ended before it has finished: by a crash of the lock, or for a reason.
@@ -22,6 +18,7 @@ type exit struct {
 	calls   string // see parent.Ending
 	reason  string // why the lock cannot be judged, unless it has crashed
 
+	watchdog string // the line at which it keeps running while Unlock waits; "": that is not the case
 	sequence string // of calls, in which the process has ended; "": none
 }
 
@@ -45,6 +42,9 @@ var crashes = map[cause.Cause]func(e exit, noun string) string{
 		return i18n.Sprintf("The %s uses more and more memory at %s.", noun, e.at)
 	},
 	cause.Stuck: func(e exit, noun string) string {
+		if e.watchdog != "" {
+			return i18n.Sprintf("Unlock is waiting at %s, while the watchdog keeps running at %s.", e.at, e.watchdog)
+		}
 		return i18n.Sprintf("The %s does not return from %s. Is there an infinite loop, or one that never sleeps? Or is it waiting for a goroutine that nothing has stopped?", noun, e.at)
 	},
 }
@@ -127,24 +127,27 @@ func (p *executable) explainEnding(ending parent.Ending) exit {
 
 // explainFatal finds the lock in the stacks. An ending without a kind has the fatal line of the Go runtime as its reason.
 func (p *executable) explainFatal(ending parent.Ending) exit {
-	at, found := p.findPosition(ending.Stacks)
+	all := p.findPositions(ending.Stacks)
 	switch {
-	case !found && subscription.MatchString(ending.Stacks):
+	case len(all) == 0 && subscription.MatchString(ending.Stacks):
 		return exit{cause: cause.OpenSubscription}
-	case !found:
+	case len(all) == 0:
 		return p.notInLock(ending.Reason)
-	case strings.HasPrefix(at.state, "sync."):
-		return exit{cause: cause.Deadlock, at: at.inner}
-	case ending.Kind == parent.OutOfMemory:
-		return exit{cause: cause.OutOfMemory, at: at.inner}
-	case ending.Kind == parent.Stuck:
-		return exit{cause: cause.Stuck, at: at.outer}
-	case ending.Kind == parent.Exit:
-		return exit{cause: cause.Exit, at: at.inner, detail: ending.Brief}
-	case strings.HasPrefix(ending.Reason, "panic: deadlock: "):
-		return exit{cause: cause.BlockedGoroutine, at: at.inner, detail: at.state}
 	}
-	return exit{cause: cause.Fatal, at: at.inner, detail: ending.Reason}
+	state, at := all[0].state, p.describe(all[0].calls[0])
+	switch {
+	case ending.Kind == parent.Stuck && !strings.Contains(state, "Mutex"):
+		return p.explainHang(all)
+	case strings.HasPrefix(state, "sync."):
+		return exit{cause: cause.Deadlock, at: at}
+	case ending.Kind == parent.OutOfMemory:
+		return exit{cause: cause.OutOfMemory, at: at}
+	case ending.Kind == parent.Exit:
+		return exit{cause: cause.Exit, at: at, detail: ending.Brief}
+	case strings.HasPrefix(ending.Reason, "panic: deadlock: "):
+		return exit{cause: cause.BlockedGoroutine, at: at, detail: state}
+	}
+	return exit{cause: cause.Fatal, at: at, detail: ending.Reason}
 }
 
 var (
@@ -157,79 +160,3 @@ var (
 // secondRegistration matches the panic of a library in which the second copy of a package registers the same name.
 var secondRegistration = regexp.MustCompile(`(?s)panic: [^\n]*(duplicate|already registered|called twice|redefined|Reuse of|` +
 	`multiple registrations|conflicts with).*\nredislocklab/judged/[b-z]\d+/p\d+\.init`)
-
-// position is where a goroutine is in the lock's files. inner and outer are the innermost and the
-// outermost call: "stage3_lua/exercise/lock.go:52, in TryLock".
-type position struct {
-	state        string // "select"
-	inner, outer string
-}
-
-// findPosition finds the goroutine in the lock's files that explains a crash: one that runs, then one
-// that waits for a mutex, then the first.
-func (p *executable) findPosition(dump string) (position, bool) {
-	var positions []position
-	for _, g := range stacktrace.Parse(dump) {
-		state, _, _ := strings.Cut(g.State, "(") // without "(durable)"
-		at := position{state: strings.TrimSpace(state)}
-		if priority(at.state) > 0 && strings.Contains(g.Text, "/bubble/sync.(") {
-			at.state = "sync.Mutex"
-		}
-		for _, f := range g.Frames {
-			if call, ok := p.callInLock(f); ok {
-				at.inner, at.outer = cmp.Or(at.inner, call), call
-			}
-		}
-		if at.inner == "" {
-			at.inner, _ = p.callInLock(g.CreatedBy)
-			at.outer = at.inner
-		}
-		if at.inner != "" {
-			positions = append(positions, at)
-		}
-	}
-	if len(positions) == 0 {
-		return position{}, false
-	}
-	return slices.MinFunc(positions, func(a, b position) int { return cmp.Compare(priority(a.state), priority(b.state)) }), true
-}
-
-// priority orders the states of goroutines; 0 is the most likely cause of a crash.
-func priority(state string) int {
-	switch {
-	case strings.HasPrefix(state, "run"): // running, runnable
-		return 0
-	case strings.HasPrefix(state, "sync."):
-		return 1
-	}
-	return 2
-}
-
-// callInLock describes a call in the lock's files, which it names as the user knows them.
-func (p *executable) callInLock(f stacktrace.Frame) (string, bool) {
-	if !slices.Contains(p.Homes, filepath.Dir(f.File)) {
-		return "", false
-	}
-	return p.describe(f), true
-}
-
-// describe names the file, the line and the function of a call.
-func (p *executable) describe(f stacktrace.Frame) string {
-	if filepath.IsAbs(f.File) { // unless it was built with -trimpath
-		f.File = p.lock.Relative(f.File)
-	}
-	return i18n.Sprintf("%s:%d, in %s", f.File, f.Line, shortName(f.Function))
-}
-
-// shortName shortens "redislocklab/stage3_lua/exercise.(*Lock).Lock.func1" to "Lock".
-func shortName(function string) string {
-	function = function[strings.LastIndex(function, "/")+1:]
-	_, name, _ := strings.Cut(function, ".")
-	if _, method, found := strings.Cut(name, ")."); found { // of (*Lock)
-		name = method
-	}
-	for _, generated := range []string{".func", ".gowrap", ".deferwrap"} {
-		name, _, _ = strings.Cut(name, generated)
-	}
-	return name
-}

@@ -1,8 +1,8 @@
 // Package userlock judges a lock in any folder, or a program. The lock runs in a child process, because it may panic,
 // exit or never return. Lock.Run in this file shows the whole flow.
 //
-// In the parent, build.go builds the child, start.go runs it, and crash.go explains how it ended. result.go has what it
-// returns, through package parent. conclusion.go draws the conclusion, by the table in policy.go.
+// In the parent, build.go builds the child, start.go runs it, crash.go explains how it ended, and position.go finds the
+// lock's line. result.go has what it returns, through package parent. conclusion.go draws the conclusion, by the table in policy.go.
 //
 // In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
 // explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.

@@ -164,9 +164,6 @@ func nilWithoutLock(exercise int, call, code string) answer {
 var watchdogMistakes = []answer{
 	{exercise: 5, name: "3 failures in total", breaks: "the rules of step 3", rule: "however often", edits: givesUpAfter("3", "")},
 	{exercise: 5, name: "10 failures in total", breaks: "the rules of step 3", rule: "however often", edits: givesUpAfter("10", "")},
-	{exercise: 5, name: "a wait before the cancellation", crash: "a goroutine that nothing has stopped", edits: []edit{
-		{"\tw.cancel(ErrNotHeld)\n\t<-w.done\n", "<-w.done\nw.cancel(ErrNotHeld)\n"},
-	}},
 	{exercise: 5, name: "a renewal at half the TTL", breaks: "the rules of step 1", rule: "Every third of the TTL", edits: []edit{{"ttl / 3", "ttl / 2"}}},
 	{exercise: 5, name: "a renewal after the whole TTL", breaks: "the rules of step 1", advice: "longer than a third of the TTL", edits: []edit{{"ttl / 3", "ttl"}}},
 	{

@@ -44,8 +44,9 @@ type answer struct {
 	compiler string // part of the compiler's output
 	printed  string // the beginning
 
-	onlyPrinted string // all that it prints
-	transcript  string // part of the commands and replies
+	onlyPrinted  string // all that it prints
+	transcript   string // part of the commands and replies
+	crashPattern string // a regular expression for how it ends the process
 }
 
 func (a answer) isWrong() bool { return a.breaks != "" || a.crash != "" || a.compiler != "" }
@@ -77,7 +78,7 @@ func TestAnswers(t *testing.T) {
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	checkAnswers(t, slices.Concat(all, stepByStep, lateMistakes, slowPolling, sharedMutex, waiters, lateReplies, ownErrors, renamed, mistimed, mistaken, nearMisses(), harmless))
+	checkAnswers(t, slices.Concat(all, stepByStep, lateMistakes, slowPolling, hangs, sharedMutex, waiters, lateReplies, ownErrors, renamed, mistimed, mistaken, nearMisses(), harmless))
 }
 
 // checkAnswers builds the answers together, and compares each one's result with what it expects.
@@ -102,6 +103,7 @@ func checkAnswers(t *testing.T, all []answer) {
 			require.Equal(t, a.compiler == "", judged.Compiler == "", judged.Compiler)
 			require.Contains(t, judged.Crash, a.crash)
 			require.Equal(t, a.crash == "", judged.Crash == "", judged.Crash)
+			require.Regexp(t, a.crashPattern, judged.Crash)
 			require.NotRegexp(t, `goroutine \d`, judged.Crash, "a stack trace")
 			require.Contains(t, judged.Advice, a.advice)
 			require.Equal(t, a.advice == "", judged.Advice == "", "%s\n%s", judged.Advice, judged.Last().Message)

@@ -1,0 +1,54 @@
+package userlock
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/parent"
+)
+
+// stack returns a goroutine as the runtime prints it. The calls are methods of the lock, the innermost first, or "client".
+func stack(bubble int, state string, calls ...string) string {
+	text := fmt.Sprintf("goroutine 7 [%s, synctest bubble %d]:\n", state, bubble)
+	for _, call := range calls {
+		if call == "client" {
+			text += "github.com/redis/go-redis/v9.(*Client).Process()\n\tredis/redis.go:1 +0x1\n"
+		} else {
+			text += "lock.(*Lock)." + call + "()\n\tlock/lock.go:1 +0x1\n"
+		}
+	}
+	return text
+}
+
+// A dump can catch a loop at any point, and lists the goroutines in any order. The explanation must depend on neither.
+func TestHangIsExplainedAtAnyMoment(t *testing.T) {
+	const blocked, start = "select (durable)", "startWatchdog.func1"
+	idleWatchdog, leftBehind := stack(10, blocked, "renew", start), stack(9, blocked, "client", "old", start)
+	watchdog := []string{stack(10, "running", "renew", start), stack(10, "runnable", "key", "renew", start), stack(10, blocked, "client", "renew", start)}
+	for name, c := range map[string]struct {
+		moments      []string
+		other        string
+		at, watchdog string
+	}{
+		"Unlock waits":         {append(watchdog, idleWatchdog), stack(10, "chan receive (durable)", "stop", "Unlock"), "stop", "renew"},
+		"Unlock has a group":   {append(watchdog, idleWatchdog), stack(10, "sync.WaitGroup.Wait (durable)", "stop", "Unlock"), "stop", "renew"},
+		"the watchdog loops":   {watchdog, stack(10, blocked, "Lock"), "renew", ""},
+		"an Unlock of old":     {watchdog, stack(9, blocked, "stop", "Unlock"), "renew", ""},
+		"Unlock sends forever": {[]string{stack(10, blocked, "client", "release", "Unlock")}, idleWatchdog, "Unlock", ""},
+		"Lock loops":           {[]string{stack(10, "running", "TryLock", "Lock"), stack(10, blocked, "client", "TryLock", "Lock")}, idleWatchdog, "Lock", ""},
+	} {
+		for _, moment := range c.moments {
+			for _, order := range [][]string{{leftBehind, c.other, moment}, {moment, c.other, leftBehind}} {
+				p := new(executable)
+				p.Homes = []string{"lock"}
+				e := p.explainFatal(parent.Ending{Kind: parent.Stuck, Stacks: strings.Join(order, "\n")})
+				const place = "lock/lock.go:1, in "
+				require.Equal(t, place+c.at, e.at, name)
+				require.Equal(t, c.watchdog, strings.TrimPrefix(e.watchdog, place), name)
+			}
+		}
+	}
+}
