@@ -67,7 +67,7 @@ func (l *Lab) pointToStage(e workshop.Exercise) string {
 func (l *Lab) compareQuality(e workshop.Exercise, files, answer userlock.Files) (string, error) {
 	ctx, stop := interruptible()
 	defer stop()
-	judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{Files: files})
+	judged, err := l.runWithProgress(ctx, e, workshop.Request{Files: files})
 	if err != nil || !judged.Done() {
 		return "\n" + fmt.Sprintf(i18n.Lookup(kindOf(e).fails), exerciseCommand(e)) + "\n", err
 	}

@@ -69,7 +69,7 @@ func usualWayOn(e workshop.Exercise) wayOn { return wayOn{next: e.Next} }
 func (l *Lab) runExercise(e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
-	judged, err := e.Run(l.showingBuilds(ctx), l.Root, request)
+	judged, err := l.runWithProgress(ctx, e, request)
 	if ctx.Err() != nil {
 		return judged, interrupted
 	}
@@ -175,7 +175,7 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 			continue
 		}
 		judgedFiles = files
-		judged, err := e.Run(l.showingBuilds(ctx), l.Root, workshop.Request{})
+		judged, err := l.runWithProgress(ctx, e, workshop.Request{})
 		if ctx.Err() != nil {
 			break
 		} else if err != nil {

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"time"
 
 	"redislocklab/simulations/foreign/standin"
@@ -94,9 +95,11 @@ func (p *executable) judge(ctx context.Context, r request, progress func(Finding
 	var output headTailBuffer
 	child.Stdout, child.Stderr = &output, &output
 	stop := make(chan struct{})
-	go p.follow(progress, stop)
+	var follower sync.WaitGroup
+	follower.Go(func() { p.follow(progress, stop) })
 	err = run(child)
 	close(stop)
+	follower.Wait() // or the progress line could appear below the result
 	if err := cmp.Or(ctx.Err(), err); err != nil {
 		return outcome{}, err
 	}

@@ -23,6 +23,8 @@ type Request struct {
 	Files          userlock.Files     // replace the reader's files; nil: judge those
 	Together       *userlock.Together // if the files were built together with others
 	Patience       time.Duration      // end a lock after this time without progress; 0: some seconds
+
+	Progress func(userlock.Finding) // gets the current check a few times a second; it may be nil
 }
 
 // Check returns an error if the request names a race or a situation that the exercise does not have.
@@ -51,7 +53,7 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 		return refusal, nil
 	}
 	lock := e.Lock(request)
-	judged, err := lock.Run(ctx, root, nil)
+	judged, err := lock.Run(ctx, root, request.Progress)
 	if err != nil || judged.Compiler != "" {
 		return judged, err
 	}
