@@ -216,6 +216,7 @@ func (rt *ruleTest) await(limit time.Duration, done <-chan error, what string) e
 	case err := <-done:
 		return err
 	case <-time.After(limit):
+		time.Sleep(time.Nanosecond) // a call that ends at this instant must look the same in every run
 		rt.fail(what, i18n.Sprintf("it to return within %s", limit), rt.transcript.stillWaiting())
 		return nil
 	}
