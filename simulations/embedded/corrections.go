@@ -26,7 +26,9 @@ func (s *Server) correct(peer *server.Peer, command string, args []string) (hand
 	case "TTL":
 		return len(args) == 1 && s.roundTTL(peer, args[0])
 	case "SET":
-		return rejectSet(peer, args)
+		return rejectSet(peer, args) || s.expireOnTime(peer, command, args)
+	case "GETEX", "RESTORE":
+		return s.expireOnTime(peer, command, args)
 	case "ZRANGE", "ZREVRANGE", "ZRANGEBYSCORE", "ZREVRANGEBYSCORE":
 		return len(args) > 3 && hasOption(args[3:], "WITHSCORES") && s.typeScores(peer, command, args, true)
 	case "ZPOPMIN", "ZPOPMAX":

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/alicebob/miniredis/v2/server"
 )
 
 // maxTTL is far enough below the 292 years of a time.Duration that the simulator can add it to the time of a run.
@@ -34,6 +36,33 @@ func capTTL(command string, args []string) {
 	case ttl > limit || ttl < -limit:
 		args[index] = strconv.FormatInt(min(max(ttl, -limit), limit), 10)
 	}
+}
+
+// expireOnTime answers a SET, GETEX or RESTORE whose absolute expiry is not in the future. miniredis would keep the key,
+// perhaps for ever, or pass the expired TTL on to the next key of that name.
+func (s *Server) expireOnTime(peer *server.Peer, command string, args []string) (handled bool) {
+	index, option := findTTL(command, args)
+	if !strings.HasSuffix(option, "AT") || index >= len(args) {
+		return false
+	}
+	if inTransaction(peer) { // the time of EXEC counts, and the script comes back here then
+		s.Server().Dispatch(peer, append([]string{"EVAL", "return redis.pcall(unpack(ARGV))", "0", command}, args...))
+		return true
+	}
+	unixTime, readExpiry := time.Time.UnixMilli, "PEXPIRETIME"
+	if option == "EXAT" {
+		unixTime, readExpiry = time.Time.Unix, "EXPIRETIME"
+	}
+	if at, err := strconv.ParseInt(args[index], 10, 64); err != nil || at <= 0 || at > unixTime(time.Now()) {
+		return false
+	}
+	// The command runs with a distant expiry instead, which shows whether options such as NX have let it take effect.
+	distant := strconv.FormatInt(unixTime(time.Now().Add(maxTTL/2)), 10)
+	s.Server().Dispatch(peer, slices.Concat([]string{command}, args[:index], []string{distant}, args[index+1:]))
+	if s.askAs(peer, readExpiry, args[0]) == ":"+distant+"\r\n" {
+		s.askAs(peer, "DEL", args[0])
+	}
+	return true
 }
 
 // findTTL returns the index of a command's TTL, and the option of SET that has the same meaning, or "" if there is no TTL.
