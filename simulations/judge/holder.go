@@ -24,6 +24,7 @@ type Holder struct {
 
 	Epoch    int           // * counts the acquisitions of the lock, by any process; this is its own latest
 	Acquired time.Duration // * when that was
+	asked    time.Duration // * when the attempt began that led to it; the lease may count from then
 
 	// * Owned: it has owned the lock at some time since its last call of TryLock or Lock began.
 	Owned bool
