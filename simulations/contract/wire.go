@@ -12,6 +12,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/internal/sticky"
 )
 
 // ErrCut is the error of a command that did not arrive, or whose reply was lost.
@@ -27,6 +28,7 @@ type Wire struct {
 	requests []*Stop         // each stops one command before it is sent, in order
 	replies  []*Stop         // each stops one command after its execution, in order
 	testEnd  <-chan struct{} // closed when the test ends
+	conns    sticky.Tracker
 }
 
 // Stop holds one command until Go is called.
@@ -116,12 +118,17 @@ func (w *Wire) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.Process
 }
 
 func (w *Wire) process(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+	conn := w.conns.ConnOf(ctx, cmds, send)
+	if conn.Broken {
+		return send(ctx, cmds) // the client fails it at once
+	}
 	w.mu.Lock()
 	w.sent = append(w.sent, cmds...)
 	w.mu.Unlock()
 	w.stopNext(&w.requests)
 	if w.cut.Load() {
-		return clienthook.Fail(cmds, ErrCut)
+		conn.Sticky = conn.Reserved // a new Tx gets no connection, so it has none to break
+		return conn.Fail(cmds, ErrCut)
 	}
 	err := send(ctx, cmds)
 	if err != nil && strings.HasPrefix(err.Error(), "NOSCRIPT") {
@@ -131,7 +138,7 @@ func (w *Wire) process(ctx context.Context, cmds []redis.Cmder, send clienthook.
 		w.Cut()
 	}
 	if w.stopNext(&w.replies) {
-		return clienthook.Fail(cmds, ErrCut)
+		return conn.Fail(cmds, ErrCut)
 	}
 	return err
 }

@@ -41,7 +41,7 @@ func (p *process) variants(step *sim.Step, name string) (choices []search.Choice
 // contextError returns why the context of a command or a Call has ended; nil: it has not, or this is another step.
 func contextError(step *sim.Step) error {
 	checksContext := step.IsCommand || step.IsCall
-	if step.Context == nil || !checksContext {
+	if step.Context == nil || !checksContext || step.Reserved {
 		return nil
 	}
 	return step.Context.Err()

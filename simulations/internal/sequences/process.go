@@ -11,6 +11,7 @@ import (
 	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/internal/sticky"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
 )
@@ -20,6 +21,7 @@ type process struct {
 	name    string // "A"
 	subject locks.Subject
 	client  redis.UniversalClient // nil until the process starts
+	conns   sticky.Tracker
 
 	// The mutex of the run protects these.
 	fault      fault
@@ -68,26 +70,27 @@ func (errorReply) RedisError()     {}
 
 // roundTrip takes commands to the server and back, and records them.
 func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, send clienthook.Send) error {
+	conn := p.conns.ConnOf(ctx, cmds, send)
 	callers := new([32]uintptr)
 	runtime.Callers(3, callers[:])
 	time.Sleep(r.latency(ctx, p))
 	if r.closed.Load() {
 		runtime.Goexit() // a watchdog that is left over must not outlive its run
 	}
-	if ctx.Err() != nil {
+	if conn.Broken || ctx.Err() != nil && !conn.Reserved {
 		return send(ctx, cmds) // the client refuses to send it
 	}
 	r.wire.Lock()
 	defer r.wire.Unlock()
 	switch f := r.depart(p, cmds, callers); {
 	case f == loseRequests:
-		return clienthook.Fail(cmds, sim.ErrNoReply)
+		return conn.Fail(cmds, sim.ErrNoReply)
 	case f.delays() && r.holdBack(ctx, p, cmds, send, callers):
 		if f == resendRequest && clienthook.ReportsDisconnect(ctx) {
 			return clienthook.Fail(cmds, clienthook.ErrDisconnected)
 		}
-		if f == delayRequest || isTransaction(cmds) || slices.ContainsFunc(cmds, redis.Cmder.NoRetry) {
-			return clienthook.Fail(cmds, sim.ErrNoReply)
+		if f == delayRequest || conn.Sticky || isTransaction(cmds) || slices.ContainsFunc(cmds, redis.Cmder.NoRetry) {
+			return conn.Fail(cmds, sim.ErrNoReply)
 		}
 		r.locked(func() {
 			r.record(nil, trace.Event{Kind: trace.Stepped, Actor: p.name, Call: i18n.Mark("the client resends it")})
@@ -113,7 +116,7 @@ func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, sen
 		return err
 	}
 	if r.arrive(p, cmds, err, callers) == loseReply {
-		return clienthook.Fail(cmds, sim.ErrNoReply)
+		return conn.Fail(cmds, sim.ErrNoReply)
 	}
 	return err
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/trace"
 )
 
@@ -36,7 +35,7 @@ func (r *roundTrip) awaitReadTimeout() error {
 	p.Record(trace.Event{Kind: trace.ReplyLost})
 	r.await(r.readingSince()+cmp.Or(ReadTimeoutOf(r.cmd), DefaultReadTimeout), trace.TimedOut)
 	p.Unanswered = true
-	return clienthook.Fail(r.cmds, ErrNoReply)
+	return r.failWithoutReply()
 }
 
 // awaitSlowReply returns when the reply has arrived.

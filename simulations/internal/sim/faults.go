@@ -16,7 +16,7 @@ type Fault int
 type network struct {
 	delay       time.Duration // of each request and of each reply
 	partitioned bool          // no request arrives
-	brokenWatch bool          // all requests are lost up to the next EXEC or UNWATCH
+	brokenWatch bool          // all requests are lost up to the next one of the transaction
 	loseNext    bool          // the next request is lost
 }
 
@@ -63,15 +63,6 @@ func (p *Process) LosesRequest() bool { return p.network.loseNext }
 
 // LoseRequest loses the next command before it reaches Redis.
 func (p *Process) LoseRequest() { p.network.loseNext = true }
-
-// BreakWatch is for a server that has closed all connections. A client opens a new one for its next command, but a
-// transaction that has begun with WATCH cannot, and fails.
-func (p *Process) BreakWatch() {
-	if p.watching {
-		p.network.brokenWatch = true
-		p.watching, p.watches = false, nil
-	}
-}
 
 // Partition loses every request of the process until Heal.
 func (p *Process) Partition() {

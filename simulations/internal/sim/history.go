@@ -52,24 +52,6 @@ func (rt *Runtime) recordMessages(waiting []*Step) {
 	}
 }
 
-// watch has the keys of one WATCH.
-type watch struct {
-	server *server
-	keys   []string
-	writes int // to these keys, at the time of WATCH
-}
-
-// recordWatchedWrites adds to the history of a process that a key has been written since its WATCH: its EXEC
-// fails then, even if the key is as before again. Call it after every step.
-func (rt *Runtime) recordWatchedWrites() {
-	for _, p := range rt.Processes {
-		if slices.ContainsFunc(p.watches, func(x watch) bool { return x.server.writes(x.keys) != x.writes }) {
-			p.watches = nil
-			p.AddToHistory(rt.Now(), "", "a watched key was written")
-		}
-	}
-}
-
 // History is the history of a process and its pending steps, as text. Times are relative to now. For byServer, see
 // historyByServer.
 func (p *Process) History(byServer bool) string {

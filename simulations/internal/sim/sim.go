@@ -12,7 +12,7 @@
 // # Where to start
 //
 // Read hook.go first: it takes one command to Redis and back. Then scheduler.go and run_token.go (who runs), process.go,
-// take.go (one chosen step), faults.go, delays.go, late_request.go, resent_and_unsent.go and end.go.
+// take.go (one chosen step), faults.go, delays.go, late_request.go, resent_and_unsent.go, watch.go and end.go.
 package sim
 
 import (

@@ -1,0 +1,58 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+)
+
+// A WATCH lasts until EXEC or UNWATCH, or until its connection breaks.
+
+// watch has the keys of one WATCH.
+type watch struct {
+	server *server
+	keys   []string
+	writes int // to these keys, at the time of WATCH
+}
+
+// recordWatch records which keys the process watches, after the command was executed.
+func (r *roundTrip) recordWatch() {
+	p := r.process
+	switch r.cmd.Name() {
+	case "watch":
+		var keys []string
+		for _, key := range r.cmd.Args()[1:] {
+			keys = append(keys, fmt.Sprint(key))
+		}
+		p.watching, p.watches = true, append(p.watches, watch{r.server, keys, r.server.writes(keys)})
+	case "unwatch":
+		p.watching, p.watches = false, nil
+	}
+}
+
+// recordWatchedWrites adds to the history of a process that a key has been written since its WATCH: its EXEC
+// fails then, even if the key is as before again. Call it after every step.
+func (rt *Runtime) recordWatchedWrites() {
+	for _, p := range rt.Processes {
+		if slices.ContainsFunc(p.watches, func(x watch) bool { return x.server.writes(x.keys) != x.writes }) {
+			p.watches = nil
+			p.AddToHistory(rt.Now(), "", "a watched key was written")
+		}
+	}
+}
+
+// BreakWatch is for a server that has closed all connections. A client opens a new one for its next command, but a
+// transaction that has begun with WATCH cannot, and fails.
+func (p *Process) BreakWatch() {
+	if p.watching {
+		p.network.brokenWatch = true
+		p.watching, p.watches = false, nil
+	}
+}
+
+// failWithoutReply returns the error of a command whose request or reply was lost. That breaks the connection of a Tx.
+func (r *roundTrip) failWithoutReply() error {
+	if p := r.process; r.conn.Sticky {
+		p.watching, p.watches, p.network.brokenWatch = false, nil, false
+	}
+	return r.conn.Fail(r.cmds, ErrNoReply)
+}
