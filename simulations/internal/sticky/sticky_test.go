@@ -88,7 +88,7 @@ func TestResultsAreThoseOfARealClient(t *testing.T) {
 	for failing, want := range results {
 		loses := false
 		client := redis.NewClient(&redis.Options{
-			Addr: miniredis.RunT(t).Addr(), Protocol: 2,
+			Addr: miniredis.RunT(t).Addr(), Protocol: 2, MinRetryBackoff: -1, MaxRetryBackoff: -1,
 			Dialer: func(_ context.Context, network, address string) (net.Conn, error) {
 				conn, err := net.Dial(network, address)
 				return lossyConn{conn, &loses}, err
@@ -103,7 +103,7 @@ func TestResultsAreThoseOfARealClient(t *testing.T) {
 // explore returns the results of all runs with one fault of these kinds.
 func explore(t *testing.T, kinds faults.Kinds, program func(context.Context, *redis.Client) string) []string {
 	bounds, seen := appcheck.DefaultBounds(), map[string]bool{}
-	bounds.Faults, bounds.Kinds, bounds.Expiries, bounds.Delays = 1, kinds, 0, 0
+	bounds.Faults, bounds.Kinds = 1, kinds
 	found, err := appcheck.Explore(t, func(run *appcheck.Run) {
 		var result string
 		run.Process(func(ctx context.Context, client *redis.Client) { result = program(ctx, client) })
@@ -250,4 +250,14 @@ func TestTxIgnoresACancelledContext(t *testing.T) {
 	require.Equal(t, []string{want}, explore(t, faults.KindSlowReply, func(ctx context.Context, client *redis.Client) string {
 		return program(ctx, client)
 	}))
+}
+
+func TestPauseBeyondADeadlineStopsOnlyANewTx(t *testing.T) {
+	got := explore(t, faults.KindPause, func(ctx context.Context, client *redis.Client) string {
+		client.Set(ctx, "lease", 1, 2*time.Second) // Explore pauses a process until a key expires
+		ctx, cancel := context.WithTimeout(ctx, time.Second)
+		defer cancel()
+		return transact(ctx, client, undisturbed)
+	})
+	require.ElementsMatch(t, []string{"----------", "+++++++---", "++++++++++"}, got)
 }
