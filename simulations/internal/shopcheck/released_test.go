@@ -22,8 +22,8 @@ import (
 // Users keep printed schedules in tests and bug reports. Each line of the file has a program, a schedule, and the run
 // that release 89198f2 made of them. It is a record of that release, so -update does not rewrite it.
 // Two fixes have added steps: "update" asks for the buyer's ticket after a rejected decrement, and in four runs of
-// "waiter", Lock asks again after a late reply. Another has removed steps: three runs of "watcher" sent EXEC after a
-// network error, which a real Tx cannot do.
+// "waiter", Lock asks again after a late reply. In three runs of "watcher", EXEC and UNWATCH are now lost, because a
+// network error has broken their connection.
 func TestReleasedSchedulesReplayTheSameRun(t *testing.T) {
 	testlevel.Long(t)
 	text, err := os.ReadFile("testdata/released_runs.txt")

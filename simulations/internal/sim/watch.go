@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// A WATCH lasts until EXEC or UNWATCH, or until its connection breaks.
+// A WATCH lasts until EXEC or UNWATCH, or until its connection breaks. The later commands of that Tx are lost, but they
+// remain steps, because saved schedules count them.
 
 // watch has the keys of one WATCH.
 type watch struct {
