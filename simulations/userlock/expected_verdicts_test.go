@@ -66,7 +66,7 @@ var expectedVerdicts = []struct {
 	{folder: "late_subscription", promises: only(judge.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, conflict: trace.FreeTooLong, shows: "free for 10s", consequence: Delay},
 	{folder: "watchdog", verdict: verdict.Holds},
 	{folder: "endless_watchdog", promises: only(judge.NoOrphan), verdict: verdict.Broken, conflict: trace.SendsAfterEnd},
-	{folder: "heartbeat", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Broken, conflict: trace.ShortLease},
+	{folder: "heartbeat", promises: only(judge.OwnerOnly), faults: 1, verdict: verdict.Broken, conflict: trace.KeyDeleted},
 	{folder: "second_unlock", verdict: verdict.Broken, broken: judge.Sound, shows: "close of closed channel"},
 	{folder: "fails_open", verdict: verdict.Broken, broken: judge.Exclusion, shows: "TryLock without a connection"},
 	{folder: "fails_open", promises: only(judge.OwnerOnly), verdict: verdict.Holds},

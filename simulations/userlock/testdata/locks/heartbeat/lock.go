@@ -1,5 +1,5 @@
-// Package lock has no TTL: it counts while the heartbeat of its holder exists. The heartbeat begins before the attempt, so
-// the lease of a slow process may end early.
+// Package lock has no TTL: it counts while the heartbeat of its holder exists. A rival checks the heartbeat and deletes
+// the lock in two commands, so it can delete a lock that is alive again.
 package lock
 
 import (
