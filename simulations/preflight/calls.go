@@ -41,9 +41,15 @@ func (c *checks) finish(a *world.Actor) { c.advanceWhile(world.TTL/2, a.InCall) 
 
 // advanceWhile lets time pass while the condition is true, up to the limit. Its steps are short, because the checks
 // rely on how much of a new lease is left afterwards.
+//
+// It also stops after too many commands, because a lock that polls with time.After(100) would take minutes to simulate.
+// Commands are counted only between steps, so the steps begin at a microsecond and double until they reach their full length.
 func (c *checks) advanceWhile(limit time.Duration, condition func() bool) {
-	const step = 10 * time.Millisecond
-	for passed := time.Duration(0); passed < limit && condition(); passed += step {
+	const fullStep, commandsPerMillisecond = 10 * time.Millisecond, 2
+	maxCommands := c.Trace().Commands() + commandsPerMillisecond*int(limit.Milliseconds())
+	for passed := time.Duration(0); passed < limit && condition() && c.Trace().Commands() < maxCommands; {
+		step := min(passed+time.Microsecond, fullStep-passed%fullStep)
 		c.Advance(step)
+		passed += step
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
@@ -213,4 +214,54 @@ func TestFailedAcquisitionShowsItsError(t *testing.T) {
 			require.False(t, said.Trace.Has(trace.StillFree), "%s", said)
 		}
 	}
+}
+
+// fastPoller describes a Lock that pauses only briefly between its attempts.
+type fastPoller struct {
+	delay, pause time.Duration // before the first attempt, and after each one
+	neverEnters  bool          // it keeps polling even after it has set the key
+}
+
+// subject adds that Lock to the lock. After too many attempts, it fails the test instead of polling for minutes.
+func (p fastPoller) subject(t *testing.T, lock toy.Locker) locks.Subject {
+	const maxAttempts = 25_000
+	lock.Wait = func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
+		time.Sleep(p.delay)
+		for range maxAttempts {
+			taken, err := l.Client.SetNX(ctx, l.Key, l.Token, ttl).Result()
+			if err != nil || (taken && !p.neverEnters) {
+				return err
+			}
+			<-time.After(p.pause)
+		}
+		t.Errorf("Lock was still polling after %d attempts", maxAttempts)
+		return errors.New("too many attempts")
+	}
+	return lock.Subject()
+}
+
+func TestLockThatPollsVeryFastGetsAVerdict(t *testing.T) {
+	race, err := simulations.FindScenario("misdelete", simulations.Scenarios())
+	require.NoError(t, err)
+	for name, poller := range map[string]fastPoller{
+		"100 ns":        {pause: 100},
+		"1 ns":          {pause: 1},
+		"after a delay": {delay: 123 * time.Millisecond, pause: 10 * time.Microsecond},
+	} {
+		t.Run(name, func(t *testing.T) {
+			correct := simulations.Play(t, race, poller.subject(t, toy.Locker{}), judge.OwnerOnly)
+			require.Equal(t, verdict.Holds, correct.Verdict, "%s", correct)
+
+			broken := simulations.Play(t, race, poller.subject(t, toy.Locker{Give: plainDelete}), judge.OwnerOnly)
+			require.Equal(t, verdict.Broken, broken.Verdict, "%s", broken)
+			require.Equal(t, judge.OwnerOnly, broken.Violation.Invariant, "%s", broken)
+		})
+	}
+}
+
+func TestLockThatPollsVeryFastForAFreeLockCannotAcquire(t *testing.T) {
+	testlevel.Long(t)
+	said := preflight.Check(t, fastPoller{pause: 100, neverEnters: true}.subject(t, toy.Locker{})).Said
+	require.NotNil(t, said)
+	require.Equal(t, cause.CannotAcquire, said.Cause)
 }
