@@ -136,18 +136,25 @@ func TestJitterWithFewValuesIsRefused(t *testing.T) {
 // exploreSleepByRun explores two processes that end with a sleep, which can depend on the number of the run. Probes have
 // no number, because they are not compared with other runs.
 func exploreSleepByRun(t *testing.T, sleep func(nth int)) (Result, error) {
+	return exploreSleepsByRun(t, sleep, sleep)
+}
+
+// exploreSleepsByRun is like exploreSleepByRun, but each process has its own sleep.
+func exploreSleepsByRun(t *testing.T, sleepA, sleepB func(nth int)) (Result, error) {
 	bounds, runs := within(0, 0), 0
 	bounds.RepeatsSmallSearch = true
 	return Explore(t, func(run *Run) {
 		if !run.x.plan.probe {
 			runs++
 		}
-		work := func(ctx context.Context, _ *redis.Client) {
-			Step(ctx, "read")
-			Step(ctx, "write")
-			sleep(runs)
+		work := func(sleep func(nth int)) func(context.Context, *redis.Client) {
+			return func(ctx context.Context, _ *redis.Client) {
+				Step(ctx, "read")
+				Step(ctx, "write")
+				sleep(runs)
+			}
 		}
-		processes(work, work)(run)
+		processes(work(sleepA), work(sleepB))(run)
 	}, bounds)
 }
 
@@ -179,12 +186,14 @@ func chooses(first bool) {
 // branch of the search, so only the comparison of wake-ups can notice a difference.
 const lateRun = 3 * repeatedRuns
 
-// Only every fourth run reaches the sleep that has the delay.
+// A's tie decides when the last part of B's sleep begins, so only every fourth run repeats the part that had the jitter.
 func TestRareJitterAfterATieIsRefused(t *testing.T) {
-	_, err := exploreSleepByRun(t, func(nth int) {
-		chooses(nth <= lateRun || nth%4 == 0)
-		time.Sleep(delayIn(2*lateRun, nth))
-	})
+	const withJitter = 4 * lateRun // by then, the repetitions that examine the tie are over
+	tie := func(nth int) { chooses(nth <= lateRun || nth%4 == 0) }
+	_, err := exploreSleepsByRun(t, tie, func(int) { time.Sleep(time.Second + backoff) })
+	require.NoError(t, err, "the tie alone must not be refused")
+
+	_, err = exploreSleepsByRun(t, tie, func(nth int) { time.Sleep(time.Second + delayIn(withJitter, nth)) })
 	require.EqualError(t, err, randomDelay)
 }
 
