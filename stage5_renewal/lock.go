@@ -142,8 +142,9 @@ type leaseInfo struct {
 // commands keep all of a client's connections busy, it cannot renew or release
 // a lock. On a Cluster, also set ClusterStateReloadInterval to one second, or
 // the client can keep using a dead primary for a minute after a failover. With
-// Sentinel, set ReadTimeout to one second, so that a Sentinel that hangs cannot
-// hide a failover for a whole lease.
+// Sentinel, use NewFailoverClient without read routing (RouteRandomly or
+// RouteByLatency) and set ReadTimeout to one second, so that a Sentinel that
+// hangs cannot hide a failover for a whole lease.
 func New(client redis.UniversalClient, name string) *Lock {
 	return &Lock{client: client, name: name}
 }
