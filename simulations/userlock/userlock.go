@@ -66,6 +66,7 @@
 //   - A call that needs more than five seconds to acquire a free lock counts as one that cannot acquire it. If TryLock
 //     sleeps, the lock is judged only if its key shows its owner and its lease.
 //   - The judge can miss two holders if Unlock releases in the background and the lock reuses its owner token.
+//   - The judge does not notice a queue in the lock's key if a waiter sends a thousand commands before it joins.
 //   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.
