@@ -74,7 +74,7 @@ func (at position) isBackground() bool {
 // outermost one, unless it is an Unlock that waits in a helper, or a function literal that only starts the watchdog.
 func (at position) stuckAt() stacktrace.Frame {
 	outer := at.calls[len(at.calls)-1]
-	isLiteral := strings.Contains(outer.Function, ".func") && shortName(outer.Function) != "Lock"
+	isLiteral := strings.Contains(outer.Function, ".func") && frames.ShortName(outer.Function) != "Lock"
 	switch {
 	case at.isIn("Unlock") && !at.sends:
 		return at.calls[0]
@@ -107,18 +107,5 @@ func (p *executable) describe(f stacktrace.Frame) string {
 	if filepath.IsAbs(f.File) { // unless it was built with -trimpath
 		f.File = p.lock.Relative(f.File)
 	}
-	return i18n.Sprintf("%s:%d, in %s", f.File, f.Line, shortName(f.Function))
-}
-
-// shortName shortens "redislocklab/stage3_lua/exercise.(*Lock).Lock.func1" to "Lock".
-func shortName(function string) string {
-	function = function[strings.LastIndex(function, "/")+1:]
-	_, name, _ := strings.Cut(function, ".")
-	if _, method, found := strings.Cut(name, ")."); found { // of (*Lock)
-		name = method
-	}
-	for _, generated := range []string{".func", ".gowrap", ".deferwrap"} {
-		name, _, _ = strings.Cut(name, generated)
-	}
-	return name
+	return i18n.Sprintf("%s:%d, in %s", f.File, f.Line, frames.ShortName(f.Function))
 }

@@ -14,6 +14,7 @@ var hangs = []answer{
 	hanging("a stop that waits for a WaitGroup without cancelling", unlockWaitsForRenew,
 		edit{"body stop", "w.group.Wait()\nreturn nil\n"}, edit{"type watchdog struct {\n", "type watchdog struct {\ngroup sync.WaitGroup\n"},
 		edit{"go func() {", "w.group.Go(func() {"}, edit{"}()\n\treturn w", "})\n\treturn w"}),
+	hanging("a watchdog that waits for itself", `never returns from lock\.go:\d+, in stop\.$`, edit{"case extended == 0:\n", "case extended == 0:\nw.stop()\n"}),
 	hanging("a stop that spins", stuckIn("stop"), edit{"body stop", "for w.done != nil {\n}\nreturn nil\n"}),
 	hanging("a watchdog that never sleeps", stuckIn("renew"), edit{"case <-ticker.C:", "default:"}),
 	hanging("a Lock that never sleeps", stuckIn("Lock"), edit{"400 * time.Millisecond", "0"}),

@@ -118,9 +118,9 @@ var crashes = []answer{
 	{exercise: 2, name: "a panic in a goroutine", crash: "The lock panics at lock.go:45: no.", edits: inTryLock("go func() { panic(\"no\") }()")},
 	{exercise: 2, name: "an endless loop", crash: "The lock does not return from stage2_owner_token/exercise/lock.go:45, in TryLock.", edits: inTryLock("for l.name != \"\" {\n\t}")},
 	{exercise: 2, name: "an endless recursion", crash: "fatal error: stack overflow", edits: inTryLock("l.busy.Unlock()\n\tif _, err := l.TryLock(ctx, ttl); err == nil {\n\t\treturn true, nil\n\t}")},
-	{exercise: 2, name: "a channel without a sender", crash: "The lock never returns from lock.go:45.", edits: inTryLock("<-make(chan int)")},
+	{exercise: 2, name: "a channel without a sender", crash: "The lock never returns from lock.go:45, in TryLock.", edits: inTryLock("<-make(chan int)")},
 	{exercise: 2, name: "a goroutine that never ends", crash: "The lock leaves a goroutine behind, started at lock.go:45.", edits: inTryLock("go func() { select {} }()")},
-	{exercise: 2, name: "another mutex that stays locked", crash: "The lock never returns from lock.go:47.", advice: "lock.go:47, in TryLock: mu is locked here, but TryLock never unlocks it.", edits: append(inTryLock("mu.Lock()"),
+	{exercise: 2, name: "another mutex that stays locked", crash: "The lock never returns from lock.go:47, in TryLock.", advice: "lock.go:47, in TryLock: mu is locked here, but TryLock never unlocks it.", edits: append(inTryLock("mu.Lock()"),
 		edit{"// Lock is the lock at", "var mu sync.Mutex\n\n// Lock is the lock at"})},
 	{exercise: 2, name: "a forgotten Unlock", breaks: "the contract", advice: "lock.go:41, in TryLock: l.busy is locked here, but TryLock never unlocks it.", edits: []edit{
 		{"\t\treturn false, ErrBusy\n\t}\n\tdefer l.busy.Unlock()\n", "\t\treturn false, ErrBusy\n\t}\n"},

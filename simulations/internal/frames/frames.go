@@ -64,6 +64,19 @@ func InLock(stack []stacktrace.Frame) (at stacktrace.Frame, found bool) {
 	return stack[i], true
 }
 
+// ShortName shortens "redislocklab/stage3_lua/exercise.(*Lock).Lock.func1" to "Lock".
+func ShortName(function string) string {
+	function = function[strings.LastIndex(function, "/")+1:]
+	_, name, _ := strings.Cut(function, ".")
+	if _, method, found := strings.Cut(name, ")."); found { // of (*Lock)
+		name = method
+	}
+	for _, generated := range []string{".func", ".gowrap", ".deferwrap"} {
+		name, _, _ = strings.Cut(name, generated)
+	}
+	return name
+}
+
 // IsApplication reports whether a frame is in a test, in the module under test, or in the shop. While an application is
 // checked, the locks of the lab count as libraries, and so does shop.Transact, whose caller tells more about a commit.
 func IsApplication(f stacktrace.Frame) bool {
