@@ -14,6 +14,7 @@ import (
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
 )
 
@@ -56,6 +57,9 @@ func (l *Lab) forOpenStep(hint string, e workshop.Exercise, j userlock.Judged) s
 		return hint
 	}
 	title := sections[0]
+	if open > 1 && j.Last().Verdict == verdict.Broken && failsOutsideSteps(e, j) {
+		title += "\n" + i18n.Sprintf("Your lock fails a check that this step is not about, so fix that first. `%s` shows the mistake.", exerciseCommand(e)) + "\n"
+	}
 	if open < len(e.Steps) { // the warning comes first, because the hint may replace code
 		title += "\n" + i18n.Sprintf("This hint is for step %d. If you have already begun a later step, the mistake may be there instead. "+
 			"In that case, keep the code that you have written, and read that step's hints in `%s`.", open, l.hintsFile(e)) + "\n"

@@ -8,8 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/workshop"
@@ -33,6 +35,12 @@ func TestHintIsForTheOpenStep(t *testing.T) {
 	require.Equal(t, []string{"one"}, sections(userlock.Judged{Cause: cause.MissingMethod}))
 
 	require.Equal(t, hint, l.forOpenStep(hint, e, after(3)))
+
+	const notThisStep = "this step is not about"
+	explored := userlock.Finding{Step: "a check", Bounds: &explorer.Bounds{}, Verdict: verdict.Broken, Invariant: judge.Told}
+	require.NotContains(t, l.forOpenStep(hint, e, after(2, explored)), notThisStep)
+	explored.Invariant = judge.BoundedWait
+	require.Contains(t, l.forOpenStep(hint, e, after(2, explored)), notThisStep)
 
 	breaksContract := after(0, userlock.Finding{Step: "the contract", Verdict: verdict.Broken})
 	require.Equal(t, []string{"one"}, sections(breaksContract))
