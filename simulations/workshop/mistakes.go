@@ -33,9 +33,9 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	switch {
 	case f.Cause == cause.SendsDuration:
 		return i18n.Text("go-redis sends a time.Duration as nanoseconds, so pass ttl.Milliseconds() to PX and PEXPIRE.")
-	case f.Cause == cause.SendsSeconds, renewsForMilliseconds(f):
-		return i18n.Text("The renewal sends the TTL in seconds, and whole seconds round a short TTL down to 0. " +
-			"PEXPIRE takes milliseconds, so use that command and pass it ttl.Milliseconds().")
+	case f.Cause == cause.WrongUnit, renewsForMilliseconds(f):
+		return i18n.Text("The renewal has the wrong unit. PEXPIRE takes milliseconds, so renew with PEXPIRE and ttl.Milliseconds(). " +
+			"Avoid EXPIRE and whole seconds, which round a short TTL down to 0.")
 	case f.Cause == cause.ParsesOK:
 		return i18n.Text("SET replies with OK or nil, which Bool and Int can't parse. Call Err instead: it returns nil if the key was set, and redis.Nil if the key already exists.")
 	case f.Cause == cause.NotWrapped:

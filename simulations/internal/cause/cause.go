@@ -101,7 +101,7 @@ const (
 	ParsesOK         Cause = "parses-ok"          // a call has read the reply OK as a bool or a number
 	Polls            Cause = "polls"              // a waiter sends too many commands
 	SendsDuration    Cause = "sends-duration"     // an argument of a command is a time.Duration
-	SendsSeconds     Cause = "sends-seconds"      // a renewal has the TTL in seconds
+	WrongUnit        Cause = "wrong-unit"         // a renewal uses seconds instead of milliseconds
 	ScriptReturnsNil Cause = "script-returns-nil" // a script has replied nil, and a call has returned that or the watchdog has ignored it
 	ReturnsNil       Cause = "returns-nil"        // a call has returned redis.Nil
 )
