@@ -25,8 +25,8 @@ type Actor struct {
 
 	pausedUntil  time.Duration // the end of its last pause
 	sentLate     time.Duration // when it last sent a command whose context had ended during a pause
-	attempt      attempt
-	wrote        bool // its program does not write any more
+	attemptBegan time.Duration // see AttemptBegan
+	wrote        bool          // its program does not write any more
 	burst        burst
 	lateCommands int // sent after the time limit of the current wait
 	tokensSent   int // how many different ones

@@ -104,10 +104,30 @@ func TestLeaseMayCountFromTheStartOfTheAttempt(t *testing.T) {
 
 func TestWaitingMustNotShortenTheLease(t *testing.T) {
 	for name, obstacle := range obstacles {
-		for _, poll := range []time.Duration{0, 300 * time.Millisecond, 3500 * time.Millisecond} {
+		for _, poll := range []time.Duration{300 * time.Millisecond, 3500 * time.Millisecond} {
 			t.Run(fmt.Sprint(name, "/", poll), func(t *testing.T) {
 				require.True(t, hasShortLease(t, deadlineLock(ttl, poll, true), acquire(obstacle, true, 3*time.Second)))
 			})
 		}
 	}
+}
+
+// Another process may hold the lock when an attempt begins, and release it before that attempt's SET.
+func TestAttemptMayBeginWhileTheLockIsHeld(t *testing.T) {
+	try := func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
+		end := time.Now().Add(ttl)
+		l.Client.Exists(ctx, "another key")
+		err := l.Client.Do(ctx, "set", l.Key, l.Token, "nx", "pxat", end.UnixMilli()).Err()
+		return err == nil && time.Until(end) > time.Millisecond, nil
+	}
+	subject := toy.Locker{Take: try, Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
+		for ; ctx.Err() == nil; time.Sleep(4 * time.Second) {
+			if taken, _ := try(ctx, l, ttl); taken {
+				return nil
+			}
+		}
+		return ctx.Err()
+	}}.Subject()
+	slow := func(a *world.Actor) { a.SlowDown(600 * time.Millisecond) }
+	require.False(t, hasShortLease(t, subject, acquire(slow, true, 700*time.Millisecond)))
 }

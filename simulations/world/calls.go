@@ -20,7 +20,7 @@ import (
 
 func (a *Actor) tryLock(t *sim.RunToken, ttl time.Duration) error {
 	a.holder.TTL = a.world.clock.leaseOf(ttl)
-	a.attempt.began = a.world.now()
+	a.attemptBegan = a.world.now()
 	a.world.judge.BeginAcquire(&a.holder)
 	var taken bool
 	var err error
@@ -51,7 +51,7 @@ func (a *Actor) waitLock(t *sim.RunToken, ttl, timeLimit time.Duration) error {
 	since := a.world.now()
 	a.process.Unanswered, a.lateCommands = false, 0
 	a.holder.TTL, a.holder.Waits, a.holder.BudgetEnd = a.world.clock.leaseOf(ttl), true, since+timeLimit
-	a.attempt.began = notBegun
+	a.attemptBegan = since
 	a.world.judge.BeginAcquire(&a.holder)
 	var err error
 	a.runLock(t, "Lock", func() string {

@@ -2,6 +2,7 @@ package world
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -25,6 +26,14 @@ func (d baseDriver) Waits(p *sim.Process) bool { return d.world.actorOf(p).holde
 
 func (d baseDriver) ReplyDelay(p *sim.Process, sent time.Duration) time.Duration {
 	return d.world.actorOf(p).loopDelay(sent)
+}
+
+// AttemptBegan tells the judge from when a lease may count, however late the commands reach Redis: from the call of TryLock
+// or Lock. Waiting must not shorten the lease, so Lock begins a new attempt after each wait. This depends only on the history
+// of the process, because the explorer compares states by that.
+func (d baseDriver) AttemptBegan(h *judge.Holder) time.Duration {
+	index := slices.IndexFunc(d.world.actors, func(a *Actor) bool { return &a.holder == h })
+	return d.world.actors[index].attemptBegan
 }
 
 // scenarioDriver resumes every process that can run, until the scenario makes its next call.

@@ -52,7 +52,9 @@ func (o observer) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event)
 
 func (o observer) Departs(p *sim.Process, step *sim.Step) {
 	a, now := o.actorOf(p), o.now()
-	a.attempt.ready = step.Since
+	if a.holder.Waits && step.FollowsWait {
+		a.attemptBegan = step.Since
+	}
 	if !step.TimedOut && now-step.Since > sim.DefaultReadTimeout { // see deadline
 		a.pausedUntil = now
 		o.judge.ShowPause(&a.holder, step.Since)
@@ -69,7 +71,6 @@ func (o observer) Departs(p *sim.Process, step *sim.Step) {
 func (o observer) Sends(p *sim.Process, e trace.Event) func() {
 	a := o.actorOf(p)
 	a.checkLeaseAtCall()
-	a.trackAttempt()
 	return o.judge.Sends(&a.holder, e)
 }
 

@@ -42,6 +42,7 @@ type Process struct {
 	disconnectedFrom string       // the arguments of the last command, if the connection broke before its reply
 
 	lastCommandSince time.Duration // when the process was ready to send the command that it has sent last
+	lastReturn       atomic.Int64  // when a command last returned, unless it was one that blocks
 	awaited          atomic.Int32  // see AwaitedReplies
 	startsLate       bool          // see StartsLate
 

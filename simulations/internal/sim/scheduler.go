@@ -18,6 +18,7 @@ type Step struct {
 	IsCommand   bool
 	IsCall      bool            // see YieldCall
 	Resendable  bool            // the fault Resend applies to the command
+	FollowsWait bool            // time has passed since the previous command, in a sleep or in a command that blocks
 	Reserved    bool            // a Tx has the connection, and sends the command even if Context has ended
 	Context     context.Context // of a command or a call that has not been sent; nil otherwise
 	ReadTimeout time.Duration   // of such a command; 0: none
