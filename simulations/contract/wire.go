@@ -127,8 +127,10 @@ func (w *Wire) process(ctx context.Context, cmds []redis.Cmder, send clienthook.
 	w.mu.Unlock()
 	w.stopNext(&w.requests)
 	if w.cut.Load() {
-		conn.Sticky = conn.Reserved // a new Tx gets no connection, so it has none to break
-		return conn.Fail(cmds, ErrCut)
+		if conn.Reserved() { // a new Tx gets no connection, so it has none to break
+			conn.Break(ErrCut)
+		}
+		return clienthook.Fail(cmds, ErrCut)
 	}
 	err := send(ctx, cmds)
 	if err != nil && strings.HasPrefix(err.Error(), "NOSCRIPT") {

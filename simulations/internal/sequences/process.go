@@ -77,7 +77,7 @@ func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, sen
 	if r.closed.Load() {
 		runtime.Goexit() // a watchdog that is left over must not outlive its run
 	}
-	if conn.Broken || ctx.Err() != nil && !conn.Reserved {
+	if conn.Broken || ctx.Err() != nil && !conn.Reserved() {
 		return send(ctx, cmds) // the client refuses to send it
 	}
 	r.wire.Lock()
@@ -89,7 +89,7 @@ func (r *run) roundTrip(ctx context.Context, p *process, cmds []redis.Cmder, sen
 		if f == resendRequest && clienthook.ReportsDisconnect(ctx) {
 			return clienthook.Fail(cmds, clienthook.ErrDisconnected)
 		}
-		if f == delayRequest || conn.Sticky || isTransaction(cmds) || slices.ContainsFunc(cmds, redis.Cmder.NoRetry) {
+		if f == delayRequest || conn.Sticky() || isTransaction(cmds) || slices.ContainsFunc(cmds, redis.Cmder.NoRetry) {
 			return conn.Fail(cmds, sim.ErrNoReply)
 		}
 		r.locked(func() {

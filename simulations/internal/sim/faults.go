@@ -16,7 +16,7 @@ type Fault int
 type network struct {
 	delay       time.Duration // of each request and of each reply
 	partitioned bool          // no request arrives
-	brokenWatch bool          // all requests are lost up to the next one of the transaction
+	brokenWatch bool          // all requests are lost until a command of the Tx has failed
 	loseNext    bool          // the next request is lost
 }
 

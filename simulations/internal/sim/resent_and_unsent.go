@@ -15,7 +15,7 @@ import (
 )
 
 // The client does not send every command exactly once. It sends one again if the connection breaks, and none whose context
-// has ended.
+// has ended, except on the connection of a Tx.
 
 // maxResends is the default of redis.Options.MaxRetries.
 const maxResends = 3
@@ -23,7 +23,7 @@ const maxResends = 3
 // resendable reports whether a default client sends the commands again if the connection breaks before the reply. It
 // never repeats a transaction then. From WATCH on it repeats nothing, because only that connection would do.
 func (r *roundTrip) resendable() bool {
-	return r.resends < maxResends && !r.isTransaction() && !r.process.watching && !r.conn.Sticky &&
+	return r.resends < maxResends && !r.isTransaction() && !r.process.watching && r.cmd.Name() != "watch" && !r.conn.Broken &&
 		!slices.ContainsFunc(r.cmds, redis.Cmder.NoRetry)
 }
 
@@ -50,7 +50,7 @@ func (r *roundTrip) resendAsStep(ctx context.Context) error {
 // connectionBreaks reports whether the client has to send the command again, because the connection broke
 // before the reply. After WATCH it cannot: only that connection would do.
 func (r *roundTrip) connectionBreaks() bool {
-	return r.process.takeFault(r.fault, faults.Resend) && !r.process.watching && !r.conn.Sticky
+	return r.process.takeFault(r.fault, faults.Resend) && !r.process.watching && !r.conn.Sticky()
 }
 
 // disconnect leaves it to another client whether it sends the command again.

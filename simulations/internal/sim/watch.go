@@ -3,10 +3,13 @@ package sim
 import (
 	"fmt"
 	"slices"
+
+	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/trace"
 )
 
-// A WATCH lasts until EXEC or UNWATCH, or until its connection breaks. The later commands of that Tx are lost, but they
-// remain steps, because saved schedules count them.
+// A WATCH lasts until EXEC or UNWATCH, or until its connection breaks. The later commands of that Tx are lost. Unless their
+// context is done, they remain steps, because saved schedules count them.
 
 // watch has the keys of one WATCH.
 type watch struct {
@@ -52,8 +55,19 @@ func (p *Process) BreakWatch() {
 
 // failWithoutReply returns the error of a command whose request or reply was lost. That breaks the connection of a Tx.
 func (r *roundTrip) failWithoutReply() error {
-	if p := r.process; r.conn.Sticky {
+	if p := r.process; r.conn.Break(ErrNoReply) {
 		p.watching, p.watches, p.network.brokenWatch = false, nil, false
 	}
-	return r.conn.Fail(r.cmds, ErrNoReply)
+	return clienthook.Fail(r.cmds, ErrNoReply)
+}
+
+// recordLost adds a request that does not arrive to the trace. On a broken connection, that is no new fault and excuses
+// nothing, so the event is only shown, like a command that was not sent.
+func (r *roundTrip) recordLost(command trace.Command) {
+	p, event := r.process, trace.Event{Kind: trace.Lost, Command: command, Node: r.server.name, Callers: &r.callers}
+	if r.conn.Broken {
+		p.rt.Observer.RecordEarlier(p.rt.Now(), p, event)
+		return
+	}
+	p.Record(event)
 }

@@ -14,41 +14,63 @@ import (
 )
 
 // Tracker finds out which connection the commands of one client use. Its zero value is ready for use.
-type Tracker struct {
-	usesWatch atomic.Bool // other clients are never probed, because that takes time and their hooks would see it
-}
+//
+// A hook cannot see that connection, so the tracker probes it with a PING that is never sent. Hooks that were added later
+// see the probe, so it is made only for a client that uses WATCH, and only after a fault or with a context that is done.
+type Tracker struct{ usesWatch, hasBroken atomic.Bool }
 
-// Conn is the connection that a command or a pipeline is about to use.
+// Conn is the connection of a command or a pipeline.
 type Conn struct {
-	Reserved bool // a Tx has it, so go-redis never resends the commands, and sends them even if their context is done
-	Broken   bool // a Tx had it until a network error, so go-redis fails the commands at once
-	Sticky   bool // it is reserved, or the commands contain the WATCH that reserves it
+	Broken bool // a Tx had it until a network error, so go-redis fails the commands at once
 
-	send clienthook.Send
+	tracker *Tracker // nil: no Tx can have it
+	watches bool     // the commands contain a WATCH
+	send    clienthook.Send
 }
 
-// ConnOf returns the connection for the arguments of a clienthook.Hook. It sends nothing to Redis.
+// ConnOf returns the connection for the arguments of a clienthook.Hook.
 func (t *Tracker) ConnOf(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) Conn {
 	watches := slices.ContainsFunc(cmds, func(cmd redis.Cmder) bool { return cmd.Name() == "watch" })
 	if clienthook.ReportsDisconnect(ctx) || !watches && !t.usesWatch.Load() {
 		return Conn{} // a program in another language has its own connections
 	}
 	t.usesWatch.Store(true)
-
-	// The pool refuses a cancelled context, but a Tx ignores it. redis.Nil leaves the connection intact.
-	probe, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	cancel()
-	err := failWrite(probe, send, redis.Nil)
-	reserved := errors.Is(err, redis.Nil)
-	return Conn{Reserved: reserved, Broken: !reserved && errors.As(err, new(writeError)), Sticky: reserved || watches, send: send}
+	c := Conn{tracker: t, watches: watches, send: send}
+	if t.hasBroken.Load() {
+		err := c.probe()
+		c.Broken = !errors.Is(err, redis.Nil) && errors.As(err, new(writeError))
+	}
+	return c
 }
 
-// Fail is clienthook.Fail for a network error. It also breaks a sticky connection.
-func (c Conn) Fail(cmds []redis.Cmder, err error) error {
-	if c.Sticky {
-		_ = failWrite(context.Background(), c.send, err)
+// Reserved reports whether a Tx has the connection. go-redis then sends the commands even if their context is done.
+func (c Conn) Reserved() bool { return c.tracker != nil && errors.Is(c.probe(), redis.Nil) }
+
+// Sticky is like Reserved, but includes the WATCH that reserves the connection. go-redis never resends such commands.
+func (c Conn) Sticky() bool { return c.watches || c.Reserved() }
+
+// Break makes go-redis give up a sticky connection because of a network error, and reports whether it was one.
+func (c Conn) Break(err error) bool {
+	if !c.Sticky() {
+		return false
 	}
+	c.tracker.hasBroken.Store(true)
+	_ = failWrite(context.Background(), c.send, err)
+	return true
+}
+
+// Fail is clienthook.Fail for a network error, which also breaks a sticky connection.
+func (c Conn) Fail(cmds []redis.Cmder, err error) error {
+	c.Break(err)
 	return clienthook.Fail(cmds, err)
+}
+
+// probe returns redis.Nil if a Tx has the connection, because that ignores a cancelled context, unlike the pool. This error
+// leaves the connection intact. If it is broken already, probe returns the writeError that broke it.
+func (c Conn) probe() error {
+	ctx, cancel := context.WithCancel(context.Background())
+	cancel()
+	return failWrite(ctx, c.send, redis.Nil)
 }
 
 // failWrite makes go-redis get err while it writes to the connection, before any byte has left its buffer.

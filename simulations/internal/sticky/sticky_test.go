@@ -14,6 +14,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/internal/appcheck"
@@ -252,12 +253,26 @@ func TestTxIgnoresACancelledContext(t *testing.T) {
 	}))
 }
 
-func TestPauseBeyondADeadlineStopsOnlyANewTx(t *testing.T) {
+// Explore takes a WATCH after EXEC for the start of a new Tx, because only a probe could tell the two apart.
+func TestPauseBeyondADeadlineStopsOnlyAWatch(t *testing.T) {
 	got := explore(t, faults.KindPause, func(ctx context.Context, client *redis.Client) string {
 		client.Set(ctx, "lease", 1, 2*time.Second) // Explore pauses a process until a key expires
 		ctx, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
 		return transact(ctx, client, undisturbed)
 	})
-	require.ElementsMatch(t, []string{"----------", "+++++++---", "++++++++++"}, got)
+	require.ElementsMatch(t, []string{"----------", "+++++-+---", "+++++++---", "++++++++++"}, got)
+}
+
+func TestHooksSeeNoProbeWithoutAFault(t *testing.T) {
+	got := explore(t, faults.KindSlowReply, func(ctx context.Context, client *redis.Client) (names string) {
+		client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+			names += cmds[0].Name() + " "
+			return send(ctx, cmds)
+		}))
+		_ = client.Watch(ctx, func(tx *redis.Tx) error { return tx.Incr(ctx, "n").Err() }, "n")
+		client.Incr(ctx, "n")
+		return names
+	})
+	require.Equal(t, []string{"watch incr unwatch incr "}, got)
 }
