@@ -136,7 +136,7 @@ func (p *executable) explainFatal(ending parent.Ending) exit {
 	}
 	state, at := all[0].state, p.describe(all[0].calls[0])
 	switch {
-	case ending.Kind == parent.Stuck && !strings.Contains(state, "Mutex"):
+	case ending.Kind == parent.Stuck && !all[0].waitsForMutex():
 		return p.explainHang(all)
 	case strings.HasPrefix(state, "sync."):
 		return exit{cause: cause.Deadlock, at: at}

@@ -50,11 +50,13 @@ func (at position) priority() int {
 	switch {
 	case strings.HasPrefix(at.state, "run"): // running, runnable
 		return 0
-	case strings.HasPrefix(at.state, "sync."):
+	case at.waitsForMutex():
 		return 1
 	}
 	return 2
 }
+
+func (at position) waitsForMutex() bool { return strings.Contains(at.state, "Mutex") }
 
 // isIn reports whether the goroutine is a call of the method by the judge.
 func (at position) isIn(method string) bool {
@@ -71,14 +73,11 @@ func (at position) isBackground() bool {
 }
 
 // stuckAt returns the call that most likely contains the loop or the wait of a goroutine that does not end. That is the
-// outermost one, unless it is an Unlock that waits in a helper, or a function literal that only starts the watchdog.
+// outermost one, unless it is an Unlock that is stuck in a helper, or a function literal that only starts the watchdog.
 func (at position) stuckAt() stacktrace.Frame {
 	outer := at.calls[len(at.calls)-1]
 	isLiteral := strings.Contains(outer.Function, ".func") && frames.ShortName(outer.Function) != "Lock"
-	switch {
-	case at.isIn("Unlock") && !at.sends:
-		return at.calls[0]
-	case isLiteral && len(at.calls) > 1:
+	if len(at.calls) > 1 && (isLiteral || at.isIn("Unlock") && !at.sends) {
 		return at.calls[len(at.calls)-2]
 	}
 	return outer
@@ -88,12 +87,16 @@ func (at position) stuckAt() stacktrace.Frame {
 func (p *executable) explainHang(all []position) exit {
 	bubble := all[0].bubble
 	all = slices.DeleteFunc(all, func(at position) bool { return at.bubble != bubble }) // earlier runs have left those behind
-	unlock, watchdog := slices.IndexFunc(all, position.waitsInUnlock), slices.IndexFunc(all, position.isBackground)
-	if unlock >= 0 && watchdog >= 0 {
-		return exit{cause: cause.Stuck, at: p.describe(all[unlock].stuckAt()), watchdog: p.describe(all[watchdog].stuckAt())}
+
+	suspect := all[max(0, slices.IndexFunc(all, position.isBusy))]
+	unlock, background := slices.IndexFunc(all, position.waitsInUnlock), slices.IndexFunc(all, position.isBackground)
+	if !suspect.isBusy() && unlock >= 0 && background >= 0 { // the dump has caught the watchdog between two ticks
+		suspect = all[background]
 	}
-	busy := max(0, slices.IndexFunc(all, position.isBusy))
-	return exit{cause: cause.Stuck, at: p.describe(all[busy].stuckAt())}
+	if unlock >= 0 && suspect.isBackground() {
+		return exit{cause: cause.Stuck, at: p.describe(all[unlock].stuckAt()), watchdog: p.describe(suspect.stuckAt())}
+	}
+	return exit{cause: cause.Stuck, at: p.describe(suspect.stuckAt())}
 }
 
 // inLock reports whether a call is in the lock's files.

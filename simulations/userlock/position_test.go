@@ -33,12 +33,16 @@ func TestHangIsExplainedAtAnyMoment(t *testing.T) {
 		other        string
 		at, watchdog string
 	}{
-		"Unlock waits":         {append(watchdog, idleWatchdog), stack(10, "chan receive (durable)", "stop", "Unlock"), "stop", "renew"},
-		"Unlock has a group":   {append(watchdog, idleWatchdog), stack(10, "sync.WaitGroup.Wait (durable)", "stop", "Unlock"), "stop", "renew"},
-		"the watchdog loops":   {watchdog, stack(10, blocked, "Lock"), "renew", ""},
-		"an Unlock of old":     {watchdog, stack(9, blocked, "stop", "Unlock"), "renew", ""},
-		"Unlock sends forever": {[]string{stack(10, blocked, "client", "release", "Unlock")}, idleWatchdog, "Unlock", ""},
-		"Lock loops":           {[]string{stack(10, "running", "TryLock", "Lock"), stack(10, blocked, "client", "TryLock", "Lock")}, idleWatchdog, "Lock", ""},
+		"Unlock waits":                 {append(watchdog, idleWatchdog), stack(10, "chan receive (durable)", "stop", "Unlock"), "stop", "renew"},
+		"Unlock has a group":           {append(watchdog, idleWatchdog), stack(10, "sync.WaitGroup.Wait (durable)", "stop", "Unlock"), "stop", "renew"},
+		"the watchdog loops":           {watchdog, stack(10, blocked, "Lock"), "renew", ""},
+		"an Unlock of old":             {watchdog, stack(9, blocked, "stop", "Unlock"), "renew", ""},
+		"Unlock sends forever":         {[]string{stack(10, blocked, "client", "release", "Unlock")}, idleWatchdog, "Unlock", ""},
+		"another watchdog":             {watchdog, stack(10, blocked, "idle", start) + "\n" + stack(10, blocked, "stop", "Unlock"), "stop", "renew"},
+		"a group of old":               {watchdog, stack(9, "sync.WaitGroup.Wait (durable)", "stop", "Unlock"), "renew", ""},
+		"stop loops":                   {[]string{stack(10, "running", "stop", "Unlock"), stack(10, "running", "key", "stop", "Unlock")}, idleWatchdog, "stop", ""},
+		"Lock loops next to an Unlock": {[]string{stack(10, "running", "TryLock", "Lock")}, idleWatchdog + "\n" + stack(10, blocked, "stop", "Unlock"), "Lock", ""},
+		"Lock loops":                   {[]string{stack(10, "running", "TryLock", "Lock"), stack(10, blocked, "client", "TryLock", "Lock")}, idleWatchdog, "Lock", ""},
 	} {
 		for _, moment := range c.moments {
 			for _, order := range [][]string{{leftBehind, c.other, moment}, {moment, c.other, leftBehind}} {
