@@ -267,7 +267,7 @@ func failsOutsideSteps(e workshop.Exercise, j userlock.Judged) bool {
 	if last.Race != "" {
 		return slices.Contains(e.Earlier, last.Race)
 	}
-	if last.Invariant == judge.BoundedWait && slices.Contains(e.Earlier, "handoff") {
+	if last.Invariant == judge.BoundedWait && e.Number == pollingExercise {
 		return true
 	}
 	return last.Step != "" && last.Group == 0 && last.Bounds == nil

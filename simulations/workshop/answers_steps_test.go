@@ -83,6 +83,7 @@ var lateMistakes = []answer{
 	afterStep3("EXPIRE with seconds that are rounded up", "the rules of step 1", inSeconds, usesExpire, renewsWith("max(1, int(ttl.Seconds()))")),
 	afterStep3("EXPIRE with milliseconds", "the rules of step 1", inSeconds, usesExpire),
 	afterStep3("PEXPIRE with whole seconds", "overrun", inSeconds, renewsWith("int(ttl.Seconds())")),
+	afterStep3("a renewal without arguments", "the rules of step 1", "", edit{"token, ttl.Milliseconds()", ""}),
 	afterStep3("a renewal for twice the TTL", "the rules of step 1", "", renewsWith("2*ttl.Milliseconds()")),
 	reachesNoRenewalBeforeStep1("a prompt Lock"),
 	reachesNoRenewalBeforeStep1("a Lock that notices its context late", edit{"body Lock", sleepsBetweenAttempts}),
