@@ -13,8 +13,9 @@
 // returns when the wait expires or ctx is cancelled. With a wait of 0, only ctx
 // and the client's timeouts limit the attempt.
 //
-// While a Cluster is moving the lock's slot, WithLock can take two TTLs to fail
-// because its cleanup retries too, or longer if it was already waiting.
+// While a Cluster is moving the lock's slot, WithLock can take two TTLs to
+// fail, because its cleanup retries too. Any time that the call has already
+// waited comes on top.
 //
 // The release that follows the work ignores ctx. It is limited by the client's
 // timeouts and by its own deadline of one TTL (at least a second), which can

@@ -67,6 +67,9 @@
 //     sleeps, the lock is judged only if its key shows its owner and its lease.
 //   - The judge can miss two holders if Unlock releases in the background and the lock reuses its owner token.
 //   - The judge does not notice a queue in the lock's key if a waiter sends a thousand commands before it joins.
+//   - The embedded Redis removes a key whose PXAT is the current millisecond, whereas Redis keeps it until that millisecond
+//     is over. A lock that relies on less than a millisecond of its lease may get a false alarm.
+//   - A program keeps its connection, and so its WATCH, after a simulated network error.
 //   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.
