@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -275,4 +276,29 @@ func TestHooksSeeNoProbeWithoutAFault(t *testing.T) {
 		return names
 	})
 	require.Equal(t, []string{"watch incr unwatch incr "}, got)
+}
+
+// lateDeadline is a context whose deadline passes just after the first look at it.
+type lateDeadline struct {
+	context.Context
+	seen *atomic.Bool
+}
+
+func (c lateDeadline) Err() error {
+	if c.seen.Swap(true) {
+		return context.DeadlineExceeded
+	}
+	return nil
+}
+
+// Only a Tx sends a command whose context is done, so a deadline at that instant must not make a command look like a Tx's.
+func TestDeadlineDuringACommandReservesNoConnection(t *testing.T) {
+	got := explore(t, faults.KindSlowReply, func(ctx context.Context, client *redis.Client) string {
+		client.Incr(ctx, "n") // Explore has no variants for a first step
+		if client.Incr(lateDeadline{ctx, new(atomic.Bool)}, "n").Err() != nil {
+			return "not sent"
+		}
+		return "sent"
+	})
+	require.Contains(t, got, "not sent")
 }
