@@ -84,7 +84,7 @@ check-postgres-tests:
 #
 #   check-api         compares the exported API with the last release; .ci/check-api has the details
 #   check-systems     runs go vet for Windows and macOS, on all three modules and their tests
-#   check-new-client  runs the tests of the shop and of locktest with a newer go-redis
+#   check-new-client  runs the tests of the shop, locktest and sticky with a newer go-redis
 #   check-code        runs gofmt, go vet, staticcheck and go mod tidy -diff, and builds the stages as Go 1.24 code
 #   check-docs        checks every starter and answer of the exercises, and the generated documents
 #   check-race        runs the quick tests of concurrent packages with the race detector
@@ -126,10 +126,11 @@ check-systems:
 # Users of locktest may have a newer go-redis than go.mod. A copy of go.mod selects it.
 new-client := github.com/redis/go-redis/v9@v9.24.1
 check-new-client:
-	@echo 'the shop and locktest with $(new-client)'
+	@echo 'the shop, locktest and sticky with $(new-client)'
 	@mkdir -p .build && cp go.mod .build/new-client.mod && cp go.sum .build/new-client.sum
 	@go get -modfile=.build/new-client.mod $(new-client)
-	@$(long-test) -modfile=.build/new-client.mod -skip TestInVendorFolder ./simulations/internal/shopcheck ./simulations/locktest
+	@$(long-test) -modfile=.build/new-client.mod -skip TestInVendorFolder ./simulations/internal/shopcheck ./simulations/locktest \
+		./simulations/internal/sticky
 	@go test -tags newclient -vet=off -modfile=.build/new-client.mod -run TestMultiDB ./simulations/beyond
 
 check-docs: lab
@@ -141,7 +142,7 @@ check-docs: lab
 # packages in which goroutines meet, and three slower ones in which processes share a client or race in a select.
 has-compiler = $(filter 1,$(shell go env CGO_ENABLED))
 concurrent-packages = redislocklab/stage% redislocklab/simulations/beyond% redislocklab/simulations/bubble% \
-	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/races %/sequences %/shop %/standin %/world
+	%/simulations %/appcheck %/sim %/articles %/clienthook %/embedded %/races %/sequences %/shop %/standin %/sticky %/world
 check-race:
 	@echo '$(if $(has-compiler),go test -race -short,Without a C compiler no test runs with the race detector.)'
 	@$(if $(has-compiler),go test -race -short -vet=off $(filter $(concurrent-packages),$(PACKAGES)))

@@ -103,8 +103,10 @@
 //   - The client speaks RESP2 to a single server. Expiries and failovers affect
 //     only database 0 and never interrupt a pipeline. HyperLogLogs and consumer
 //     groups do not survive a failover.
-//   - If a client uses WATCH, its hooks can see extra PINGs after a fault or a
-//     cancellation. These fail and never reach Redis.
+//   - The simulated client doesn't set ContextTimeoutEnabled, so a deadline
+//     never stops a command on a Tx's connection.
+//   - While a process has a WATCH, none of its commands is resent or arrives
+//     late.
 //   - Pub/Sub messages are delivered immediately. BLPOP serves clients in the
 //     order in which they started waiting.
 //   - Steps take no time. Explore does not try pauses that last until one of

@@ -163,7 +163,7 @@ func (b *background) remaining() (n int) {
 		return 0
 	}
 	for _, g := range x.guard.Goroutines() {
-		if slices.ContainsFunc(g.Frames, frames.IsApplication) && goroutineIn(g.Text) != x.test.goroutine {
+		if slices.ContainsFunc(g.Frames, frames.IsApplication) && frames.GoroutineIn(g.Text) != x.test.goroutine {
 			n++
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/trace"
@@ -133,7 +134,7 @@ func (p *process) inOtherSystem(code func()) {
 	x, done := p.x, make(chan struct{})
 	go func() {
 		defer close(done)
-		x.test.otherSystem.Store(new(currentGoroutine()))
+		x.test.otherSystem.Store(new(frames.CurrentGoroutine()))
 		defer x.test.otherSystem.Store(nil)
 		x.protect(p.Name, code)
 	}()
@@ -149,7 +150,7 @@ func (p *process) inOtherSystem(code func()) {
 // isOtherSystem reports whether inOtherSystem has started the calling goroutine.
 func (x *execution) isOtherSystem() bool {
 	goroutine := x.test.otherSystem.Load()
-	return goroutine != nil && *goroutine == currentGoroutine()
+	return goroutine != nil && *goroutine == frames.CurrentGoroutine()
 }
 
 const (

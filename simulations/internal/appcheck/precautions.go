@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/trace"
 )
@@ -195,5 +196,5 @@ func goroutineAndParent() (own, parent string) {
 	stack := string(debug.Stack())
 	_, parent, _ = strings.Cut(stack, " in goroutine ")
 	parent, _, _ = strings.Cut(parent, "\n")
-	return goroutineIn(stack), parent
+	return frames.GoroutineIn(stack), parent
 }
