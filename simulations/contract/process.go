@@ -20,7 +20,8 @@ type process struct {
 	wire       *Wire
 	letter     string
 	transcript *transcript
-	acquired   atomic.Bool // at least once
+	acquired   atomic.Bool           // at least once
+	unlockErr  atomic.Pointer[error] // the result of the last Unlock; nil before the first one
 }
 
 // process starts another process that uses the lock.
@@ -67,6 +68,7 @@ func (p *process) Unlock(ctx context.Context) (err error) {
 	} else {
 		err = frames.UnlockUnacquired(ctx, p.Locker)
 	}
+	p.unlockErr.Store(&err)
 	p.transcript.recordResult(c, err)
 	return err
 }

@@ -118,7 +118,7 @@ func (rt *ruleTest) lostWhileKeyExists() {
 		p.wire.Cut()
 		rt.awaitLoss(p.Context(), lease-time.Millisecond, situation)
 		p.wire.Mend()
-		rt.isError(p.Unlock(rt.ctx), rt.errs.Lost, "Unlock "+situation)
+		rt.reportsLoss(p.Unlock(rt.ctx), situation)
 		time.Sleep(lease) // the key expires if Unlock has left it
 	}
 }

@@ -55,7 +55,7 @@ var otherDesigns = []answer{
 		}
 	}
 ` + returnError})},
-	{exercise: 2, name: "a lost lock that counts as held", breaks: "the contract", rule: "After the lease expires", edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"),
+	{exercise: 2, name: "a lost lock that counts as held", advice: countsAsHeld, breaks: "the contract", rule: "After the lease expires", edits: withToken(importing("crypto/rand"), acquireWith("rand.Text()"),
 		edit{plainDelete, `	owner, err := l.client.Get(ctx, key(l.name)).Result()
 	if err != nil && !errors.Is(err, redis.Nil) {
 		return err
@@ -163,7 +163,7 @@ var otherDesigns = []answer{
 }
 
 // Unlock deletes the key`})},
-	{exercise: 5, name: "an Unlock that does not report the loss", breaks: "the rules of step 3", rule: "Unlock returns ErrLost", edits: append(slices.Clone(watchdog),
+	{exercise: 5, name: "an Unlock that does not report the loss", advice: omitsLoss, breaks: "the rules of step 3", rule: "Unlock returns ErrLost", edits: append(slices.Clone(watchdog),
 		edit{"errors.Join(ErrNotHeld, lost)", "ErrNotHeld"})},
 }
 

@@ -63,13 +63,13 @@ func unlockMistakes() []answer {
 	staysHeld := edit{clearsToken, keepsToken + clearsToken}
 	for exercise, breaks := range map[int]string{2: contract, 3: contract, 4: contract, 6: "the rest of the contract", 7: contract, 8: contract} {
 		all = append(all, answer{
-			exercise: exercise, name: "still held after another token", breaks: breaks, rule: "can acquire the lock again",
+			exercise: exercise, name: "still held after another token", advice: countsAsHeld, breaks: breaks, rule: "can acquire the lock again",
 			story: "already held", edits: []edit{staysHeld},
 		})
 	}
 	const clearsTokenOf5 = "\tl.token = \"\"\n"
 	return append(all, answer{
-		exercise: 5, name: "still held after another token", breaks: contract, rule: "can acquire the lock again", story: "already held",
+		exercise: 5, name: "still held after another token", advice: countsAsHeld, breaks: contract, rule: "can acquire the lock again", story: "already held",
 		edits: []edit{{clearsTokenOf5, keepsToken + clearsTokenOf5}},
 	})
 }
@@ -170,7 +170,7 @@ var watchdogMistakes = []answer{
 		exercise: 5, name: "a stop after the release", breaks: "the rules of step 2", rule: "first cancels Context", transcript: "-> 1",
 		edits: []edit{{stopsOf5 + callsRelease, callsRelease + stopsOf5}},
 	},
-	{exercise: 5, name: "no ErrLost if the key is deleted", breaks: "the rules of step 3", rule: "even if it deletes the key", edits: []edit{{"\treturn lost\n", "\treturn nil\n"}}},
+	{exercise: 5, name: "no ErrLost if the key is deleted", advice: omitsLoss, breaks: "the rules of step 3", rule: "even if it deletes the key", edits: []edit{{"\treturn lost\n", "\treturn nil\n"}}},
 	{exercise: 5, name: "no margin for the first lease", breaks: "the rules of step 3", rule: "99 percent", edits: []edit{{"AfterFunc(timeLeft(sent, ttl)", "AfterFunc(ttl"}}},
 }
 

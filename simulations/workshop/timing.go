@@ -98,7 +98,8 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 			"Another renewal has no row, because it was still waiting for its reply when the lease expired at %s.", gaveUp, holder, sent, expired)
 	}
 	return i18n.Sprintf("%s By default, cancelling a context does not interrupt a command that go-redis has sent, "+
-		"so a separate timer must cancel Context in time.", sentence)
+		"so a separate timer must cancel Context in time. "+
+		"A timer in the same select as the renewal can't be noticed while the renewal hangs. Use time.AfterFunc, which runs in its own goroutine.", sentence)
 }
 
 // lateReply returns the index of the event at which a process received the reply to its first event, or -1 if that reply

@@ -54,6 +54,11 @@ var mistimed = []answer{
 			"Another renewal has no row, because it was still waiting for its reply when the lease expired at 10s. By default",
 	},
 	{
+		exercise: 5, name: "a timer in the renewal's select", breaks: noFault,
+		edits:  []edit{extendScript, {renewTodo, renewsWithDeadline}, reportsLoss, {"extend.Run(ctx,", "extend.Run(context.WithoutCancel(ctx),"}},
+		advice: "can't be noticed while the renewal hangs. Use time.AfterFunc",
+	},
+	{
 		exercise: 5, name: "a check after each renewal", breaks: "the rules of step 3",
 		edits: []edit{
 			extendScript, {renewTodo, renewsWithDeadline}, reportsLoss,
