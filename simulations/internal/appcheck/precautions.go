@@ -8,7 +8,6 @@ import (
 	"runtime/debug"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -194,7 +193,5 @@ func (x *execution) rank(s *sim.Step) []uint64 {
 // goroutineAndParent returns the numbers of the calling goroutine, and of the one that has started it.
 func goroutineAndParent() (own, parent string) {
 	stack := string(debug.Stack())
-	_, parent, _ = strings.Cut(stack, " in goroutine ")
-	parent, _, _ = strings.Cut(parent, "\n")
-	return frames.GoroutineIn(stack), parent
+	return frames.GoroutineIn(stack), parentIn(stack)
 }
