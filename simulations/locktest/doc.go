@@ -104,9 +104,11 @@
 //     only database 0 and never interrupt a pipeline. HyperLogLogs and consumer
 //     groups do not survive a failover.
 //   - The simulated client doesn't set ContextTimeoutEnabled, so a deadline
-//     never stops a command on a Tx's connection.
+//     never stops a command on a Tx's connection after its WATCH.
 //   - While a process has a WATCH, none of its commands is resent or arrives
 //     late.
+//   - Add hooks to the client. After AddHook on a Tx or Conn, its commands are
+//     simulated as if they used the pool.
 //   - Pub/Sub messages are delivered immediately. BLPOP serves clients in the
 //     order in which they started waiting.
 //   - Steps take no time. Explore does not try pauses that last until one of

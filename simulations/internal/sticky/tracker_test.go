@@ -100,6 +100,46 @@ func TestFaultBreaksOnlyItsConnection(t *testing.T) {
 	}
 }
 
+func TestNothingIsResentOrLateDuringAWatch(t *testing.T) {
+	got := explore(t, faults.KindResend|faults.KindLateRequest, func(ctx context.Context, client *redis.Client) (result string) {
+		_ = client.Watch(ctx, func(tx *redis.Tx) error {
+			err := client.Incr(ctx, "n").Err()
+			if n, readErr := tx.IncrBy(ctx, "n", 0).Result(); readErr == nil {
+				result = fmt.Sprint(err == nil, n)
+			}
+			return nil
+		}, "guard")
+		return result
+	})
+	require.Contains(t, got, "true 1")
+	require.Subset(t, []string{"", "true 1", "false 0"}, got)
+}
+
+func TestBrokenConnectionDoesNotReturnToThePool(t *testing.T) {
+	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+		ctx, client := t.Context(), connect()
+		wire := contract.NewWire(t, client)
+		client.Incr(ctx, "n")
+		require.ErrorIs(t, client.Watch(ctx, func(tx *redis.Tx) error {
+			tx.Select(ctx, 1)
+			defer tx.Select(ctx, 0)
+			wire.LoseReply()
+			return tx.Get(ctx, "n").Err()
+		}, "guard"), contract.ErrCut)
+		require.Equal(t, "1", client.Get(ctx, "n").Val())
+	})
+}
+
+// A real Conn would break here, but saved schedules rely on these results.
+func TestConnCountsAsThePoolWithoutAWatch(t *testing.T) {
+	got := explore(t, faults.KindLostReply, func(ctx context.Context, client *redis.Client) string {
+		conn := client.Conn()
+		defer conn.Close()
+		return fmt.Sprint(conn.Incr(ctx, "n").Val(), conn.Incr(ctx, "n").Val())
+	})
+	require.ElementsMatch(t, []string{"1 2", "0 2", "1 0"}, got)
+}
+
 // The schedule lets the deadline of a command in the pool pass during a WATCH.
 func TestSavedScheduleWithADeadlineDuringAWatch(t *testing.T) {
 	found, err := appcheck.Replay(t, func(run *appcheck.Run) {
