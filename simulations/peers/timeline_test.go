@@ -49,7 +49,12 @@ func TestTimelineHasTheLineThatCallsALibrary(t *testing.T) {
 					extend()
 					finish()
 					_, _ = mutex.UnlockContext(noteLine(ctx))
+					time.Sleep(time.Minute)
 					extend() // this one is not sent
+				})
+				run.Process(func(_ context.Context, client *redis.Client) { // A must not get this process's lines
+					time.Sleep(30 * time.Second)
+					start(func() { _, _ = redsync.New(goredis.NewPool(client)).NewMutex("other").Extend() })
 				})
 				run.Wait()
 				run.Fail("show the timeline")
@@ -58,7 +63,7 @@ func TestTimelineHasTheLineThatCallsALibrary(t *testing.T) {
 
 			var got []string
 			for _, e := range found.Trace {
-				if e.Command.Name != "" {
+				if e.Actor == "A" && e.Command.Name != "" {
 					got = append(got, e.Source)
 				}
 			}
