@@ -42,10 +42,11 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		return i18n.Text("The error has the expected text, but errors.Is can't find the expected error in it. " +
 			"Return that error itself, or wrap it with %w in fmt.Errorf.")
 	case f.Cause == cause.StillHeld:
-		return i18n.Text("Unlock returned ErrNotHeld but still counts the lock as held. It must reset its state before it returns that error. " +
-			"If it calls release, that method should return 0 and no error when the key is gone or has another token.")
+		return i18n.Text("Unlock returned ErrNotHeld but still counts the lock as held. " +
+			"If the key is gone or has another token, release (if you have that method) should return 0 and no error, " +
+			"so that Unlock resets its state before it returns ErrNotHeld.")
 	case f.Cause == cause.UnlockOmitsLoss:
-		return i18n.Text("Context reported the loss, but Unlock didn't. The code that stops the watchdog (stop in the starter) must return ErrLost " +
+		return i18n.Text("Context reported the loss, but Unlock didn't. For step 3, the code that stops the watchdog (stop in the starter) must return ErrLost " +
 			"if context.Cause says that the lock was lost, and Unlock must join that error to whatever it returns.")
 	case f.Cause == cause.NoRenewal:
 		return i18n.Text("The holder sent no renewal before its lease expired. Does the watchdog wait longer than a third of the TTL? " +
