@@ -2,14 +2,13 @@ package sticky_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/contract"
@@ -207,27 +206,61 @@ func TestConnBreaksLikeATx(t *testing.T) {
 	})
 }
 
-// A Tx's commands and its pipelines must share one state, even if other goroutines create theirs at the same time.
+// afterProcessHook calls a function between go-redis's requests for a hook's two kinds of functions.
+type afterProcessHook struct {
+	redis.Hook
+	call func()
+}
+
+func (h *afterProcessHook) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
+	defer h.call()
+	return h.Hook.ProcessHook(next)
+}
+
+// A Tx's commands and its pipelines must share one state, even if another goroutine creates a Tx while go-redis is halfway
+// through creating the first one.
 func TestConcurrentTransactionsKeepTheirConnections(t *testing.T) {
-	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
-		ctx, client := t.Context(), connect()
-		wire, turn := contract.NewWire(t, client), make(chan struct{}, 1)
-		var all sync.WaitGroup
-		for i := range 100 {
-			all.Go(func() {
-				breaks := i%2 == 0
-				err := client.Watch(ctx, func(tx *redis.Tx) error {
-					turn <- struct{}{}
-					defer func() { <-turn }()
+	for _, firstBreaks := range []bool{true, false} {
+		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+			ctx, client, wire := t.Context(), connect(), new(contract.Wire)
+			hook := &afterProcessHook{wire, func() {}}
+			client.AddHook(hook)
+			update := func(breaks bool) error {
+				return client.Watch(ctx, func(tx *redis.Tx) error {
 					if breaks {
 						wire.LoseReply()
 					}
 					tx.Watch(ctx, "guard")
 					return incrementIn(ctx, tx.TxPipeline())
 				})
-				assert.Equal(t, breaks, err != nil, err)
-			})
-		}
-		all.Wait()
+			}
+			second := errors.New("the second Tx did not run")
+			hook.call = func() {
+				hook.call = func() {}
+				done := make(chan error)
+				go func() { done <- update(!firstBreaks) }()
+				second = <-done
+			}
+			first := update(firstBreaks)
+
+			broken, intact := second, first
+			if firstBreaks {
+				broken, intact = first, second
+			}
+			require.ErrorIs(t, broken, contract.ErrCut)
+			require.NoError(t, intact)
+		})
+	}
+}
+
+func TestWireInsideOtherHooksRecognizesATx(t *testing.T) {
+	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+		client, wire := connect(), new(contract.Wire)
+		client.AddHook(&afterProcessHook{&afterProcessHook{wire, func() {}}, func() {}})
+		require.Equal(t, results[1], transact(t.Context(), client, func(nth int) {
+			if nth == 1 {
+				wire.LoseReply()
+			}
+		}))
 	})
 }
