@@ -83,10 +83,13 @@
 // lease takes one second instead of ten, except in races in which a process waits. A lock with a watchdog takes more than
 // a minute in all, and longer if it chooses its own lease.
 //
-// If all races run in real time, the judge tries neither other interleavings nor the general rules. Four fixed races then
-// replace the generated sequences of calls: failed-unlock, try-after-loss, use-after-loss (with an "unlock" after the
-// loss) and two-ttls. They also do for a reentrant lock that ends its lease by its own clock. None of them has a late request, an
-// error reply or a long idle time.
+// If all races run in real time, the judge tries neither other interleavings nor the general rules. Five fixed races then
+// replace the generated sequences of calls: failed-try, failed-unlock, try-after-loss, use-after-loss (with an "unlock"
+// after the loss) and two-ttls. They also do for a reentrant lock that ends its lease by its own clock. None of them has a
+// late request, an error reply or a long idle time.
+//
+// In failed-try, a process that cannot reach Redis calls "try", and then "lock" if that call starts a watchdog. If a call
+// is still retrying after ten seconds, the result lists the race as not run.
 //
 // # Programs that are not judged
 //

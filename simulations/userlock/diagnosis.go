@@ -20,7 +20,8 @@ func (c Conclusion) Solution(violation Finding) (solution string) {
 	if violation.Admitted { // a rule has no conflict, and lets no lease end
 		return cmp.Or(solutionByRule[violation.RuleName], "1")
 	}
-	if violation.releasesLaterAcquisition() || violation.lacksScript() || violation.inheritsTTL() || violation.inLastMoment() {
+	if violation.releasesLaterAcquisition() || violation.lacksScript() || violation.inheritsTTL() ||
+		violation.inLastMoment() || violation.acceptsFailedTry() {
 		return "" // no lesson shows these, so the result names the fix
 	}
 	event := violation.conflict()
@@ -148,6 +149,11 @@ func (f Finding) acceptsErrorReply() bool {
 		}
 	}
 	return false
+}
+
+// acceptsFailedTry reports whether the process that failed-try cuts off from Redis has entered the critical section.
+func (f Finding) acceptsFailedTry() bool {
+	return f.Race == races.FailedTry.Name && f.conflict().Conflict.Kind == trace.NeverAcquired && f.hasEvent(trace.Lost)
 }
 
 // lacksScript reports whether a sequence has emptied the script cache, and the lock has sent no script since it got NOSCRIPT.

@@ -30,6 +30,9 @@ func (f Finding) Remark() string {
 		return i18n.Text("The lock reported success although Redis had replied with an error, as a replica or a full server does. " +
 			"It must return that error, or false.")
 	}
+	if f.acceptsFailedTry() {
+		return i18n.Text("The lock reported success although it could not reach Redis. It must return the error, or false.")
+	}
 	if f.conflict().Conflict.Kind == trace.FalseLoss && f.consequenceOfFalseLoss() == Failure {
 		return i18n.Text("The lock cancelled its Context although nothing had gone wrong, so its holder cannot finish its work.")
 	}

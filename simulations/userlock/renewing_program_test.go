@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"math"
 	"os"
 	"strings"
 	"sync"
@@ -56,10 +57,21 @@ func TestSequencesInRealTime(t *testing.T) {
 			})
 		})
 	}
+	for behaviour, want := range map[string]verdict.Verdict{"retries": verdict.Holds, "retries forever": verdict.NotOffered} {
+		all.Go(func() {
+			t.Run(behaviour, func(t *testing.T) {
+				found, _ := play(t, behaviour, "failed-try", "TryLock")
+				require.Equal(t, want, found.Verdict, "%s%s", found.Reason, found.Run)
+			})
+		})
+	}
 	for _, test := range []struct {
 		bug, race string
 		want      Consequence
 	}{
+		{"accepts errors", "failed-try", TwoHolders},
+		{"accepts errors in a wait", "failed-try", TwoHolders},
+		{"accepts errors after retries", "failed-try", TwoHolders},
 		{"stops after the release", "failed-unlock", Blocked},
 		{"trusts its flag", "try-after-loss", Unprotected},
 		{"keeps the stop signal", "use-after-loss", TwoHolders},
@@ -74,6 +86,10 @@ func TestSequencesInRealTime(t *testing.T) {
 				found, c := play(t, test.bug, test.race, "TryLock", "Lock")
 				require.True(t, c.isViolation(found), "%s", found.Run)
 				require.Equal(t, test.want, found.Consequence(), "%s", found.Run)
+				if test.race == "failed-try" { // no lesson is about this bug
+					require.Empty(t, c.Solution(found))
+					require.Contains(t, found.Remark(), "It must return the error")
+				}
 			})
 		})
 	}
@@ -135,7 +151,10 @@ func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool
 		if l.bug == "takes by force" && time.Since(start) > ttl/2 {
 			l.Del(ctx, l.key)
 		}
-		acquired, err := l.SetNX(ctx, l.key, token, ttl).Result()
+		acquired, err := l.set(ctx, token, ttl)
+		if err != nil && limit > 0 && l.bug == "accepts errors in a wait" {
+			return true, nil
+		}
 		if l.bug == "counts from the start of the wait" {
 			sent = start
 		}
@@ -146,6 +165,19 @@ func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool
 			return acquired, err
 		}
 	}
+}
+
+func (l *renewingLock) set(ctx context.Context, token string, ttl time.Duration) (bool, error) {
+	retries := map[string]int{"accepts errors after retries": 4, "retries": 2, "retries forever": math.MaxInt}[l.bug]
+	acquired, err := l.SetNX(ctx, l.key, token, ttl).Result()
+	for ; err != nil && retries > 0; retries-- {
+		time.Sleep(time.Second)
+		acquired, err = l.SetNX(ctx, l.key, token, ttl).Result()
+	}
+	if err != nil && (l.bug == "accepts errors" || l.bug == "accepts errors after retries") {
+		return true, nil
+	}
+	return acquired, err
 }
 
 // begin starts the watchdog of a lease that was requested at the time sent.
