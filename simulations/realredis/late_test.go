@@ -17,6 +17,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
@@ -122,6 +123,34 @@ func TestRaceDoesNotHoldBecauseACallIsLate(t *testing.T) {
 			require.Equal(t, test.want, report.Verdict, "%s", report)
 		})
 	}
+}
+
+// A program creates its lock only after its call from the previous run has returned. Unlike other tests, this one cannot
+// skip at every ErrSlow, so it does that only if a lock that is created at once gets it too.
+func TestTimeBeforeARunIsNoDelay(t *testing.T) {
+	server, prompt := asRedis(realredis.Start(t)), simulations.Stages()[2]
+	race := world.Scenario{About: judge.Exclusion, Story: func(w *world.World) {
+		w.A.TryLock(world.TTL)
+		w.Advance(time.Second)
+		w.MustOwn(w.A)
+	}}
+	late := prompt
+	late.New = func(client redis.UniversalClient, name string) locks.Locker {
+		time.Sleep(lease / 3) // for each of the three processes
+		return prompt.New(client, name)
+	}
+	report, err := realredis.Play(t, race, late, lease, server)
+	if errors.Is(err, realredis.ErrSlow) {
+		playInTime(t, race, prompt, lease, server)
+	}
+	require.NoError(t, err)
+	require.Equal(t, verdict.Holds, report.Verdict, "%s", report)
+
+	_, err = realredis.Play(t, world.Scenario{About: race.About, Story: func(w *world.World) {
+		time.Sleep(lease / 2)
+		race.Story(w)
+	}}, late, lease, server)
+	require.ErrorIs(t, err, realredis.ErrSlow, "a delay during the run still counts")
 }
 
 // delayOnce returns the server with clients in which the first command with this name is delayed.
