@@ -67,3 +67,10 @@ func TestLockThatIgnoresABadNumberIsBroken(t *testing.T) {
 		return !errors.Is(setWithSeconds["a command"](ctx, l, ttl.Seconds()), redis.Nil), nil
 	}))
 }
+
+func TestRefusalMayLeaveAKeyThatExpires(t *testing.T) {
+	require.Equal(t, verdict.NotOffered, verdictOf(t, "short-ttl", func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
+		l.Client.SetNX(ctx, l.Key, l.Token, time.Second)
+		return false, l.Client.Do(ctx, "expire", l.Key, ttl.Seconds()).Err()
+	}))
+}

@@ -50,6 +50,8 @@ var classes = []struct {
 	{"hangs with a short TTL", "short-ttl", judge.Sound, Failure, "", false},
 	{"takes 0 for success", "last-moment", judge.Exclusion, Unprotected, "", false},
 	{"truncates", "short-ttl", judge.NoOrphan, Blocked, "1", true},
+	{"sends a fraction", "short-ttl", judge.NoOrphan, Blocked, "1", true},
+	{"refuses a short TTL too late", "short-ttl", judge.NoOrphan, Blocked, "1", true},
 	{"watchdog; gives up", "long-work", judge.Exclusion, TwoHolders, "5", false},
 	{"watchdog; too rarely", "long-work", judge.Exclusion, TwoHolders, "5", true},
 	{"watchdog; releases", "long-work", judge.Exclusion, TwoHolders, "5", true},

@@ -163,6 +163,12 @@ func (l *flawedLock) set(ctx context.Context, token string, ttl time.Duration) (
 	case l.has("accepts errors"):
 		acquired, err := l.client.SetNX(ctx, l.key, token, ttl).Result()
 		return acquired || err != nil, nil
+	case l.has("sends a fraction"): // a script that fails keeps its earlier writes
+		const script = "if redis.call('SETNX', KEYS[1], ARGV[1]) == 0 then return 0 end return redis.call('EXPIRE', KEYS[1], ARGV[2])"
+		return l.client.Eval(ctx, script, []string{l.key}, token, ttl.Seconds()).Bool()
+	case l.has("refuses a short TTL too late") && ttl < time.Second:
+		l.client.SetNX(ctx, l.key, token, 0)
+		return false, errors.New("the TTL is too short")
 	case l.has("truncates"):
 		ttl = ttl.Truncate(time.Second)
 	case l.has("loads its script"):
