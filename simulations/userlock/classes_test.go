@@ -168,6 +168,14 @@ func TestWorkThatEndsWithALossIsNotLongWork(t *testing.T) {
 	require.Contains(t, c.uses(commands.Make)[0], "within its lease")
 }
 
+func TestSkippedRaceIsListedOnlyIfTheLockHasItsFeatures(t *testing.T) {
+	testlevel.Long(t)
+	for lock, listed := range map[string]bool{"3s; watchdog; tells": true, "3s; watchdog": false, "3s; tells": false} {
+		c := concludeWithoutRules(sessionFor(t, lock))
+		require.Equal(t, listed, strings.Contains(strings.Join(c.NotTested, " "), "renewal-hangs"), lock)
+	}
+}
+
 func TestViolationThatCanBeReplayedIsPreferred(t *testing.T) {
 	panics := Finding{Verdict: verdict.Broken, Invariant: judge.Sound}
 	explored, raced := panics, panics

@@ -28,7 +28,7 @@ func TestSequencesInRealTime(t *testing.T) {
 	server := realredis.Start(t)
 	connect := realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}
 	play := func(t *testing.T, bug, name string, renews ...string) (Finding, Conclusion) {
-		notifies := name == "work-after-wait" // elsewhere, the report of a loss would make up for the bug
+		notifies := name == "work-after-wait" || name == "renewal-hangs" // elsewhere, the report of a loss would make up for the bug
 		lock := programWith(t, renewingPrefix+bug)
 		if notifies {
 			lock.Program = "OFFERS=lost " + lock.Program
@@ -77,6 +77,7 @@ func TestSequencesInRealTime(t *testing.T) {
 		{"keeps the stop signal", "use-after-loss", TwoHolders},
 		{"keeps the first period", "two-ttls", TwoHolders},
 		{"counts from the start of the wait", "work-after-wait", Failure},
+		{"waits for the reply", "renewal-hangs", Unprotected},
 		{"takes by force", "work-after-wait", Unprotected},
 	} {
 		all.Go(func() {
@@ -106,6 +107,7 @@ type renewingLock struct {
 	period          time.Duration
 	stop            chan struct{}
 	validUntil      atomic.Int64 // in Unix milliseconds
+	renewalFailed   atomic.Bool
 }
 
 func runRenewingProgram(bug string) {
@@ -132,6 +134,9 @@ func runRenewingProgram(bug string) {
 			result, err = l.wait(ctx, ttl*time.Millisecond, limit*time.Millisecond)
 		case "lost":
 			result = time.Now().UnixMilli() > l.validUntil.Load()
+			if bug == "waits for the reply" {
+				result = l.renewalFailed.Load()
+			}
 		case "unlock":
 			err = l.unlock(ctx)
 		}
@@ -201,6 +206,7 @@ func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time
 			return
 		case sent := <-time.After(period):
 			if renewed, _ := l.Eval(ctx, script, []string{l.key}, token, ttl.Milliseconds()).Bool(); !renewed {
+				l.renewalFailed.Store(true)
 				return
 			}
 			l.validUntil.Store(sent.Add(ttl * 8 / 10).UnixMilli())

@@ -148,7 +148,9 @@ func (c Conclusion) racesNotPlayed() (reasons []string, names map[string][]strin
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
 		race, _ := races.Find(f.Race)
 		_, played := c.race(f.Race)
-		lacksMethod := f.Verdict == verdict.NotOffered && (race.Waits || race.Renews || race.Watchdog || f.Cause == cause.RunsInRealTime)
+		lacksContext := race.Renews && !slices.Contains(c.Methods, "Context")
+		lacksWatchdog := race.Watchdog && c.Renews == nil
+		lacksMethod := f.Verdict == verdict.NotOffered && (race.Waits || lacksContext || lacksWatchdog || f.Cause == cause.RunsInRealTime)
 		if played || lacksMethod || f.Reason == "" || slices.Contains(names[f.Reason], f.Race) {
 			continue
 		}
@@ -188,7 +190,8 @@ func (c Conclusion) assumptions() []string {
 		return nil
 	}
 	sentences := []string{
-		i18n.Sprintf("The client gives up on a command after %s. With a longer read timeout, or none, calls can take longer.", sim.DefaultReadTimeout),
+		i18n.Sprintf("The client gives up on a command after %s. "+
+			"Calls can take longer if it retries, as go-redis does by default, or if it has a longer read timeout or none.", sim.DefaultReadTimeout),
 		i18n.Text("All clocks run at the same speed, and Redis does not lose the key."),
 	}
 	if c.Lease != "" && !c.excusesTakeover() { // otherwise, callers must not rely on that lease

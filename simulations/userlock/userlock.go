@@ -18,8 +18,9 @@
 // go doc ./simulations/internal/sequences describes. make report shows each violation next to the source code.
 //
 // Further races test everyday use: simultaneous calls, work for 100 leases (8 in real time), work after a wait, a missing
-// wake-up, an attempt in a lease's last millisecond, and a TTL under a second, which a lock may refuse. A watchdog must
-// renew atomically, keep the TTL, and stop after Unlock. Unlock is also called without an acquisition.
+// wake-up, an attempt in a lease's last millisecond, and a TTL under a second. A lock may refuse that TTL, but must not
+// leave a key that never expires. A watchdog must renew atomically, keep the TTL, and stop after Unlock. If the lock has
+// Context, it must report a loss even while a renewal hangs. Unlock is also called without an acquisition.
 //
 // Once a violation has shown two holders or an unprotected one, plain make judge skips the remaining explorations: see
 // Lock.StopsEarly.
@@ -58,6 +59,9 @@
 //   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
 //     failed renewal.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
+//   - The race renewal-hangs needs a lease that is shorter than the read timeout, so it asks for a TTL of 3 s. It is
+//     skipped if the lock refuses that TTL or has a constant lease, and can miss the bug if the lock lengthens the lease.
+//     The simulated client doesn't set ContextTimeoutEnabled, so a deadline on the renewal does not replace a timer.
 //   - Only TryLock is called in a lease's last millisecond, when PTTL is 0. That race is skipped in real time, and if the
 //     lock sleeps before its first command or has a lease that is far from its TTL. If the key lasts longer than the
 //     TTL, others may take it over once that TTL has passed. The judge does not test that takeover, and says so. A lock
