@@ -91,7 +91,7 @@ var lateMistakes = []answer{
 	afterStep3("a timer that is never reset", "the rules of step 1", "move the timer", neverReset),
 	afterStep3("a misread reply to a renewal", "the rules of step 1", "reads the renewal's reply",
 		edit{"\t\tdefault:\n", "\t\tcase extended == ttl.Milliseconds():\n"}),
-	afterStep3("a timer that counts from SET", "the rules of step 1", "move the timer", edit{"\t\tsent = time.Now()\n", ""}),
+	afterStep3("a timer that counts from SET", "the rules of step 1", "when that renewal was sent", edit{"\t\tsent = time.Now()\n", ""}),
 	afterStep3("a new timer next to the old one", "the rules of step 1", "move the timer",
 		edit{resetTimer, "defer time.AfterFunc(timeLeft(sent, ttl), func() { w.cancel(ErrLost) }).Stop()"}),
 	afterStep3("a timer that is reset to a part of the lease", "the rules of step 1", "", edit{resetTimer, "expiry.Reset(ttl / 4)"}),

@@ -3,7 +3,7 @@ package workshop
 import "fmt"
 
 const (
-	countsAsHeld = "Unlock returned ErrNotHeld but still counts the lock as held"
+	countsAsHeld = "Unlock returned ErrNotHeld but still counts the lock as held. Unlock must reset its state"
 	omitsLoss    = "must return ErrLost if context.Cause says"
 )
 

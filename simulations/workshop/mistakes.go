@@ -43,8 +43,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 			"Return that error itself, or wrap it with %w in fmt.Errorf.")
 	case f.Cause == cause.StillHeld:
 		return i18n.Text("Unlock returned ErrNotHeld but still counts the lock as held. " +
-			"If the key is gone or has another token, release (if you have that method) should return 0 and no error, " +
-			"so that Unlock resets its state before it returns ErrNotHeld.")
+			"Unlock must reset its state before it returns ErrNotHeld. " +
+			"If you have a release method, it should return 0 and no error when the key is gone or has another token.")
 	case f.Cause == cause.UnlockOmitsLoss:
 		return i18n.Text("Context reported the loss, but Unlock didn't. For step 3, the code that stops the watchdog (stop in the starter) must return ErrLost " +
 			"if context.Cause says that the lock was lost, and Unlock must join that error to whatever it returns.")
@@ -61,7 +61,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		return i18n.Text("A timer must cancel Context when 99 percent of the TTL has passed since the last successful SET or renewal was sent. " +
 			"That moment falls between two renewals, so a check after each renewal comes too late.")
 	case f.Cause == cause.TimerNotMoved:
-		return i18n.Text("Context was cancelled although every renewal succeeded. Each successful renewal must move the timer that cancels Context. " +
+		return i18n.Text("Context was cancelled although every renewal succeeded. " +
+			"Each successful renewal must move the timer that cancels Context, counting from when that renewal was sent. " +
 			"If your code already does that, look at how it reads the renewal's reply.")
 	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. End the script with return 0.")

@@ -99,7 +99,8 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 	}
 	return i18n.Sprintf("%s By default, cancelling a context does not interrupt a command that go-redis has sent, "+
 		"so a separate timer must cancel Context in time. "+
-		"A timer in the same select as the renewal can't be noticed while the renewal hangs. Use time.AfterFunc, whose callback runs in its own goroutine.", sentence)
+		"A timer in the same select as the renewal can't be noticed while the renewal hangs. "+
+		"Use time.AfterFunc, and cancel Context in the callback itself, which runs in its own goroutine.", sentence)
 }
 
 // lateReply returns the index of the event at which a process received the reply to its first event, or -1 if that reply

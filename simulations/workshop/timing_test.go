@@ -59,6 +59,18 @@ var mistimed = []answer{
 		advice: "can't be noticed while the renewal hangs. Use time.AfterFunc",
 	},
 	{
+		exercise: 5, name: "a callback that only signals the select", breaks: noFault,
+		edits: []edit{
+			extendScript, {renewTodo, renewsWithDeadline}, reportsLoss,
+			{"case <-time.After(timeLeft(sent, ttl)):", "case <-expired:"},
+			{"time.Tick(ttl / 3)\n\tfor {", `time.Tick(ttl / 3)
+				for {
+					expired := make(chan struct{})
+					time.AfterFunc(timeLeft(sent, ttl), func() { close(expired) })`},
+		},
+		advice: "cancel Context in the callback itself",
+	},
+	{
 		exercise: 5, name: "a check after each renewal", breaks: "the rules of step 3",
 		edits: []edit{
 			extendScript, {renewTodo, renewsWithDeadline}, reportsLoss,
