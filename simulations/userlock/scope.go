@@ -191,7 +191,7 @@ func (c Conclusion) assumptions() []string {
 	}
 	sentences := []string{
 		i18n.Sprintf("The client gives up on a command after %s. "+
-			"Calls can take longer if it retries, as go-redis does by default, or if it has a longer read timeout or none.", sim.DefaultReadTimeout),
+			"Calls can take longer with retries (go-redis's default), a longer read timeout, or no timeout.", sim.DefaultReadTimeout),
 		i18n.Text("All clocks run at the same speed, and Redis does not lose the key."),
 	}
 	if c.Lease != "" && !c.excusesTakeover() { // otherwise, callers must not rely on that lease
