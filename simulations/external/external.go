@@ -85,11 +85,12 @@
 //
 // If all races run in real time, the judge tries neither other interleavings nor the general rules. Five fixed races then
 // replace the generated sequences of calls: failed-try, failed-unlock, try-after-loss, use-after-loss (with an "unlock"
-// after the loss) and two-ttls. They also do for a reentrant lock that ends its lease by its own clock. None of them has a
-// late request, an error reply or a long idle time.
+// after the loss) and two-ttls. They also replace them for a reentrant lock that ends its lease by its own clock. None of
+// them has a late request, a READONLY or OOM reply, or a long idle time.
 //
-// In failed-try, a process that cannot reach Redis calls "try", and then "lock" if that call starts a watchdog. If a call
-// is still retrying after ten seconds, the result lists the race as not run.
+// In failed-try, one process holds the lock, and another calls "try" while all its requests are lost. If "lock" starts a
+// watchdog, the race calls that too. If a call is still retrying after ten seconds, the result lists the race as not run.
+// Because the connection stays open, the race misses a lock that takes only connection errors or timeouts for a success.
 //
 // # Programs that are not judged
 //

@@ -109,8 +109,9 @@
 //     late.
 //   - Add hooks to the client. After AddHook on a Tx or Conn, its commands are
 //     simulated as if they used the pool.
-//   - Use client.Watch. A WATCH that is sent with Do ends if it gets a network
-//     error itself, but survives one in a later command.
+//   - Use client.Watch. A WATCH in the pool, such as one sent with Do, loses its
+//     connection only if that WATCH gets a network error. Unlike on a real
+//     connection, it survives a network error in a later command.
 //   - Pub/Sub messages are delivered immediately. BLPOP serves clients in the
 //     order in which they started waiting.
 //   - Steps take no time. Explore does not try pauses that last until one of

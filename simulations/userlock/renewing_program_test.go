@@ -60,7 +60,7 @@ func TestSequencesInRealTime(t *testing.T) {
 	for behaviour, want := range map[string]verdict.Verdict{"retries": verdict.Holds, "retries forever": verdict.NotOffered} {
 		all.Go(func() {
 			t.Run(behaviour, func(t *testing.T) {
-				found, _ := play(t, behaviour, "failed-try", "TryLock")
+				found, _ := play(t, behaviour, "failed-try", "TryLock", "Lock")
 				require.Equal(t, want, found.Verdict, "%s%s", found.Reason, found.Run)
 			})
 		})

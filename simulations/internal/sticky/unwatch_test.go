@@ -10,8 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/clienthook"
+	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/sticky"
 )
 
 // watchers has the ways to watch the key "guard". Only a Tx ends its WATCH before it returns.
@@ -79,6 +81,25 @@ func TestHooksGetAnOrdinaryUnwatch(t *testing.T) {
 			require.Equal(t, map[string]bool{"[unwatch] for shop": true}, seen)
 		})
 	}
+}
+
+func TestWatchOfAProgramOrAfterMultiIsNotSticky(t *testing.T) {
+	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+		ctx, client, isSticky := t.Context(), connect(), false
+		client.AddHook(new(sticky.Tracker).Hook(func(_ context.Context, conn sticky.Conn, _ []redis.Cmder, _ clienthook.Send) error {
+			isSticky = conn.Sticky()
+			return nil
+		}))
+		client.Do(ctx, "watch", "guard")
+		require.True(t, isSticky)
+
+		client.Do(clienthook.ReportDisconnect(ctx), "watch", "guard")
+		require.False(t, isSticky, "a program's WATCH")
+
+		_, err := client.TxPipelined(ctx, func(p redis.Pipeliner) error { return p.Do(ctx, "watch", "guard").Err() })
+		require.NoError(t, err)
+		require.False(t, isSticky, "a WATCH after MULTI")
+	})
 }
 
 // B makes a deposit between A's GET and A's EXEC. A's WATCH prevents a lost update, unless its reply is lost.
