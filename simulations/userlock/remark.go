@@ -33,6 +33,10 @@ func (f Finding) Remark() string {
 	if f.acceptsFailedTry() {
 		return i18n.Text("The lock reported success although it could not reach Redis. It must return the error, or false.")
 	}
+	if f.missesLossDuringRenewal() {
+		return i18n.Text("A renewal that gets no reply can hang until after the lease has expired. " +
+			"The lock must report the loss without waiting for it, for example from a separate timer.")
+	}
 	if f.conflict().Conflict.Kind == trace.FalseLoss && f.consequenceOfFalseLoss() == Failure {
 		return i18n.Text("The lock cancelled its Context although nothing had gone wrong, so its holder cannot finish its work.")
 	}

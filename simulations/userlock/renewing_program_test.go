@@ -87,9 +87,12 @@ func TestSequencesInRealTime(t *testing.T) {
 				found, c := play(t, test.bug, test.race, "TryLock", "Lock")
 				require.True(t, c.isViolation(found), "%s", found.Run)
 				require.Equal(t, test.want, found.Consequence(), "%s", found.Run)
-				if test.race == "failed-try" { // no lesson is about this bug
-					require.Empty(t, c.Solution(found))
+				switch test.race {
+				case "failed-try":
+					require.Empty(t, c.Solution(found), "no lesson is about this bug")
 					require.Contains(t, found.Remark(), "It must return the error")
+				case "renewal-hangs":
+					require.Contains(t, found.Remark(), "a separate timer")
 				}
 			})
 		})
