@@ -149,6 +149,7 @@
 // Background goroutines get no extra time with Expiries(0), or if the wait
 // alone would break an assertion, such as one about a TTL.
 //
-// If only some runs start a goroutine that takes no step, or a timer that your
-// test stops, Explore can miss it.
+// Explore can miss a goroutine that only some runs start, if it takes no step or
+// if your test stops it. The same goes for a timer that only some runs start and
+// that your test stops.
 package locktest

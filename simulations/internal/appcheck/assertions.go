@@ -27,7 +27,8 @@ type probing struct {
 	hidesGoroutines bool // every run needs a probe
 }
 
-// endedGoroutines returns how many goroutines of the test binary have ended so far.
+// endedGoroutines returns how many goroutines of the test binary have ended so far. With several threads, it can lag
+// behind, because the runtime lets synctest.Wait return before it removes a goroutine from its count.
 func endedGoroutines() uint64 {
 	samples := []metrics.Sample{{Name: "/sched/goroutines-created:goroutines"}, {Name: "/sched/goroutines:goroutines"}}
 	metrics.Read(samples)
