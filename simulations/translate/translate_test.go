@@ -10,12 +10,14 @@ import (
 	"redislocklab/simulations/internal/i18n"
 )
 
+// Add works only during initialization, because the first translation builds the index.
+var _ = Add(Table{
+	"the lock":                  "锁",
+	"%s deleted the lock of %s": "$1 删除了 $2 的锁",
+	"blocked by %s":             "被$1挡住",
+})
+
 func TestText(t *testing.T) {
-	Add(Table{
-		"the lock":                  "锁",
-		"%s deleted the lock of %s": "$1 删除了 $2 的锁",
-		"blocked by %s":             "被$1挡住",
-	})
 	t.Cleanup(func() { Use("") })
 	require.Equal(t, "the lock", Text("the lock"))
 	Use("zh_CN.UTF-8")
