@@ -29,6 +29,28 @@ func TestSourceLines(t *testing.T) {
 	require.Empty(t, SourceLines(trace.Trace{command("A", "set", "", "")}), "a lock in another language")
 }
 
+func TestOrphanHasItsOwnersSourceLines(t *testing.T) {
+	command := func(process, name, source string) trace.Event {
+		return trace.Event{Kind: trace.Carried, Actor: process, Command: trace.Command{Name: name}, Source: source}
+	}
+	set, entered := command("A", "set", "lock.go:1"), trace.Event{Kind: trace.Entered, Actor: "A"}
+	for _, kind := range []trace.ConflictKind{trace.OwnKey, trace.NotReleased, trace.OutlivesOwner, trace.HeldByDead, trace.NeverExpires} {
+		for _, end := range []trace.Event{command("B", "set", "lock.go:9"), {Kind: trace.Failed, Actor: "A"}, {}} {
+			end.SetConflict(trace.Conflict{Kind: kind, Process: "A"}, 0)
+			require.Equal(t, "A sent SET at lock.go:1.", SourceLines(trace.Trace{set, end}), kind)
+			require.Equal(t, "A sent SET at lock.go:1.", SourceLines(trace.Trace{set, entered, end}), kind)
+			require.Equal(t, "A sent GET at lock.go:2.", SourceLines(trace.Trace{set, entered, command("A", "get", "lock.go:2"), end}), kind)
+		}
+	}
+
+	// In these conflicts, the owner is the victim.
+	for _, kind := range []trace.ConflictKind{trace.KeyOverwritten, trace.KeyDeleted, trace.LeaseChanged} {
+		end := command("B", "eval", "lock.go:9")
+		end.SetConflict(trace.Conflict{Kind: kind, Process: "A"}, 0)
+		require.Equal(t, "B sent a script at lock.go:9.", SourceLines(trace.Trace{set, entered, end}), kind)
+	}
+}
+
 func TestChineseTextIsWrapped(t *testing.T) {
 	require.Equal(t, 12, Width("锁 lock 锁。")) // 2+1+4+1+4
 	require.Equal(t, "锁到期了，\nB 拿到它。\n", Fill(10, "锁到期了，B 拿到它。"))

@@ -41,3 +41,8 @@ func TestMarkKeepsItsValue(t *testing.T) {
 	require.Equal(t, "forever", trace.Conflict{Kind: trace.NeverExpires}.String())
 	require.Empty(t, trace.Event{}.Conflict.String())
 }
+
+// The mark can stand in another process's row.
+func TestOwnKeyNamesTheOwner(t *testing.T) {
+	require.Equal(t, "A's own", trace.Conflict{Kind: trace.OwnKey, Process: "A"}.String())
+}
