@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
@@ -36,7 +37,7 @@ func TestSequencesInRealTime(t *testing.T) {
 		s := &session{request: request{Lock: lock}, t: t}
 		s.useKind()
 		defer s.kind.(*program).processes.Close()
-		s.traits = races.Traits{Renews: renews, Notifies: notifies}
+		s.traits = races.Traits{Renews: renews, Notifies: notifies, Program: true}
 		race, err := races.Find(name)
 		require.NoError(t, err)
 		step := s.serverStep(connect, race, InRealTime)
@@ -99,6 +100,35 @@ func TestSequencesInRealTime(t *testing.T) {
 	}
 }
 
+// A quarter of the lease passes before the renewal is sent, so a read timeout of half a lease would hide the bug.
+func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
+	testlevel.Long(t)
+	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+	for name, test := range map[string]struct {
+		settings, bug string
+		want          verdict.Verdict
+	}{
+		"a timer":               {"LEASE=2s", "", verdict.Holds},
+		"a short timeout":       {"LEASE=2s READ_TIMEOUT=200ms", "waits for the reply", verdict.Holds},
+		"a long timeout":        {"LEASE=2s READ_TIMEOUT=3s", "waits for the reply", verdict.Broken},
+		"the client's defaults": {"LEASE=3s", "waits for the reply", verdict.Broken},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for setting := range strings.FieldsSeq("OFFERS=lost " + test.settings) {
+				variable, value, _ := strings.Cut(setting, "=")
+				t.Setenv(variable, value)
+			}
+			lock := programWith(t, renewingPrefix+test.bug)
+			lock.Race = races.RenewalHangs.Name
+			c := concludeLock(t, lock)
+			require.Contains(t, c.Lease, "whatever the TTL")
+			found, played := c.race(lock.Race)
+			require.True(t, played, c.Last().Reason)
+			found.Run.Require(t, test.want, judge.Told)
+		})
+	}
+}
+
 // renewingPrefix marks the behaviours of renewingLock.
 const renewingPrefix = "renewing: "
 
@@ -113,11 +143,16 @@ type renewingLock struct {
 	renewalFailed   atomic.Bool
 }
 
+// runRenewingProgram reads a constant lease from LEASE and a timeout without retries from READ_TIMEOUT, if they are set.
 func runRenewingProgram(bug string) {
 	options, err := redis.ParseURL(os.Getenv("REDIS_URL"))
 	if err != nil {
 		panic(err)
 	}
+	if timeout, err := time.ParseDuration(os.Getenv("READ_TIMEOUT")); err == nil {
+		options.ReadTimeout, options.MaxRetries = timeout, -1
+	}
+	lease, _ := time.ParseDuration(os.Getenv("LEASE"))
 	ctx, client := context.Background(), redis.NewClient(options)
 	var l *renewingLock
 	for {
@@ -134,7 +169,7 @@ func runRenewingProgram(bug string) {
 			l = &renewingLock{Client: client, bug: bug, key: "lock:{" + argument + "}", stop: make(chan struct{}, 1)}
 			result = "ok lock " + os.Getenv("OFFERS")
 		case "try", "lock":
-			result, err = l.wait(ctx, ttl*time.Millisecond, limit*time.Millisecond)
+			result, err = l.wait(ctx, cmp.Or(lease, ttl*time.Millisecond), limit*time.Millisecond)
 		case "lost":
 			result = time.Now().UnixMilli() > l.validUntil.Load()
 			if bug == "waits for the reply" {
