@@ -84,7 +84,7 @@ check-postgres-tests:
 #
 #   check-api         compares the exported API with the last release; .ci/check-api has the details
 #   check-systems     runs go vet for Windows and macOS, on all three modules and their tests
-#   check-new-client  runs the tests of the shop, locktest and sticky with a newer go-redis
+#   check-new-client  runs the tests of the shop, locktest and sticky, and one of preflight, with a newer go-redis
 #   check-code        runs gofmt, go vet, staticcheck and go mod tidy -diff, and builds the stages as Go 1.24 code
 #   check-docs        checks every starter and answer of the exercises, and the generated documents
 #   check-race        runs the quick tests of concurrent packages with the race detector
@@ -132,6 +132,7 @@ check-new-client:
 	@$(long-test) -modfile=.build/new-client.mod -skip TestInVendorFolder ./simulations/internal/shopcheck ./simulations/locktest \
 		./simulations/internal/sticky
 	@go test -tags newclient -vet=off -modfile=.build/new-client.mod -run TestMultiDB ./simulations/beyond
+	@$(long-test) -modfile=.build/new-client.mod -run TestSubscriptionIsNoBypass ./simulations/preflight
 
 check-docs: lab
 	$(LAB) exercises-check

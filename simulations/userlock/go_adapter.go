@@ -69,7 +69,9 @@ func (l Lock) withNextStep(reason, adapter string, source foreign.Lock) string {
 }
 
 // needOwnProcess are the causes for which a lock can be judged only as a program.
-var needOwnProcess = []cause.Cause{cause.OwnConnection, cause.GoroutineOfNew, cause.ServesProcess, cause.NotSimulated, cause.RegistersTwice}
+var needOwnProcess = []cause.Cause{
+	cause.OwnConnection, cause.BypassesHooks, cause.GoroutineOfNew, cause.ServesProcess, cause.NotSimulated, cause.RegistersTwice,
+}
 
 // addNextSteps adds the next step to each reason that a program avoids.
 func (p *executable) addNextSteps(o *outcome) {

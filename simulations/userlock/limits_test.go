@@ -184,6 +184,24 @@ func TestMissingFeatureIsNotTheFaultOfALockInGo(t *testing.T) {
 	require.Equal(t, verdict.Broken, concludeLock(t, lockInGo(t, setNX, misspelled+"return err")).Verdict)
 }
 
+// A real server usually replaces a simulation that can't run the lock, but its races need the hooks too.
+func TestLockThatBypassesTheHooksIsNotJudged(t *testing.T) {
+	testlevel.Long(t)
+	const release = `return l.c.(*redis.Client).WithTimeout(time.Second).Del(ctx, l.key).Err()`
+	lock := lockInGo(t, setNX, release)
+	requireRefusal := func(t *testing.T) {
+		c := concludeLock(t, lock)
+		require.Equal(t, verdict.NotJudged, c.Verdict)
+		require.Regexp(t, `lock\.go:7, .*WithTimeout.*lab_adapter\.go`, c.Reason)
+		require.Empty(t, c.ServerRaces)
+	}
+	t.Run("simulated", requireRefusal)
+	t.Run("with a server", func(t *testing.T) {
+		t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+		requireRefusal(t)
+	})
+}
+
 func TestTextOfALockIsPrintable(t *testing.T) {
 	testlevel.Long(t)
 	const text = `"\x1b[2J\aholds" + strings.Repeat(" noise\x1b[0m", 5000)`

@@ -4,9 +4,8 @@ import (
 	"cmp"
 	"context"
 	"runtime"
-	"slices"
-	"strings"
 
+	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/stacktrace"
@@ -58,8 +57,7 @@ func (x *execution) processOrParent() *process {
 	return nil
 }
 
-// hookGuard finds commands that bypass the hook of a process, and would be no steps. A copy of a client from WithTimeout
-// loses the hooks, but keeps this redis.Limiter. Newer clients also ask it before they connect for a subscription.
+// hookGuard is a redis.Limiter that finds commands that bypass a process's hook and so would not count as steps.
 type hookGuard struct {
 	x *execution
 	p *sim.Process
@@ -71,10 +69,7 @@ func (g hookGuard) Allow() error {
 	}
 	var callers [64]uintptr
 	stack := stacktrace.Callers(callers[:runtime.Callers(2, callers[:])])
-	expected := func(f stacktrace.Frame) bool {
-		return strings.Contains(f.File, "/clienthook/") || strings.Contains(f.Function, "/go-redis/v9.(*PubSub).")
-	}
-	if !slices.ContainsFunc(stack, expected) {
+	if frames.BypassesHooks(stack) {
 		g.x.refuse(i18n.Errorf(copiedClient, sourceLine(stack)))
 	}
 	return nil

@@ -38,6 +38,7 @@ const (
 	Mutex          Cause = "mutex"            // it waits for a mutex of package sync
 	NotSimulated   Cause = "not-simulated"    // it waits for the outside world
 	OwnConnection  Cause = "own-connection"   // it does not use the client that it gets
+	BypassesHooks  Cause = "bypasses-hooks"   // it uses a copy of that client without the hooks
 	GoroutineOfNew Cause = "goroutine-of-new" // New starts a goroutine that never ends
 	ServesProcess  Cause = "serves-process"   // a goroutine that it leaves behind serves the whole process
 	UnclearKey     Cause = "unclear-key"      // its key does not show who holds it
