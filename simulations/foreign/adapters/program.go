@@ -17,8 +17,13 @@ var labClient = redis.NewClient(&redis.Options{Addr: labAddress})
 
 func newLabLock(name string) labLock {
 	l := lock.New(labClient, name)
-	return labLock{ // optional: Lock, Token, Lost
+	return labLock{
 		Try:    func(ctx context.Context, ttl time.Duration) (bool, error) { return l.TryLock(ctx, ttl) },
 		Unlock: func(ctx context.Context) error { return l.Unlock(ctx) }, // also called without an acquisition
+
+		// Uncomment a line for each method that your lock has. Otherwise, the judge can't find its bugs.
+		// Lock:  func(ctx context.Context, ttl time.Duration) error { return l.Lock(ctx, ttl) },
+		// Lost:  func() bool { return l.Context().Err() != nil },
+		// Token: func() int64 { return l.FencingToken() },
 	}
 }
