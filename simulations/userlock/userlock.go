@@ -59,24 +59,43 @@
 //   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
 //     failed renewal.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
-//   - The race renewal-hangs needs a lease that is shorter than the read timeout, so it asks for a TTL of 3 s. It is
-//     skipped if the lock refuses that TTL or has a constant lease, and can miss the bug if the lock lengthens the lease.
-//     The simulated client doesn't set ContextTimeoutEnabled, so a deadline on the renewal does not replace a timer.
-//   - Only TryLock is called in a lease's last millisecond, when PTTL is 0. That race is skipped in real time, and if the
-//     lock sleeps before its first command or has a lease that is far from its TTL. If the key lasts longer than the
-//     TTL, others may take it over once that TTL has passed. The judge does not test that takeover, and says so. A lock
-//     that ignores the TTL must keep others out until its key expires, so it may get a false alarm if it has an earlier
-//     deadline of its own.
+//   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock.
+//   - The race renewal-hangs asks for a TTL of 3 s, and is skipped if the lock refuses that. A program's renewal hangs for
+//     at least a whole lease, even a constant one, unless its own client gives up first. With LOCK=, the renewal fails
+//     after the simulated read timeout, so the race is skipped for a constant lease and can miss the bug if the lock
+//     lengthens the lease. The simulated client doesn't set ContextTimeoutEnabled, so a deadline on the renewal does not
+//     replace a timer.
+//   - The race last-moment calls only TryLock in a lease's last millisecond, to catch a lock that takes a PTTL of 0 for
+//     success. It is skipped in real time, and if the lock sleeps before its first command or has a lease that is far from
+//     its TTL, so the bug can go unnoticed there. If the key lasts longer than the TTL, others may take it over once that
+//     TTL has passed. The judge does not test that takeover, and says so. A lock that ignores the TTL must keep others out
+//     until its key expires, so it may get a false alarm if it has an earlier deadline of its own.
 //   - A call that needs more than five seconds to acquire a free lock counts as one that cannot acquire it. If TryLock
 //     sleeps, the lock is judged only if its key shows its owner and its lease.
+//   - If TryLock sleeps before its SET, the races overrun, stop-the-world and failover can end too early and show "holds".
+//   - In real time, the race lost-reply can be left not judged if the lock's first retry comes only after a whole lease.
+//   - In real time, the race failed-try catches a program that takes an error for an acquisition, unless it first retries
+//     for more than ten seconds. Programs receive a simulated network error as an error reply, so the judge also misses one
+//     that makes this mistake only after a connection error or a timeout.
+//   - The judge doesn't notice if a reentrant call with a shorter TTL shortens the outer lease.
+//   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog. If the client resends an
+//     acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
+//   - If the lock has a watchdog, the judge catches a reused owner token only with LOCK=, and only while go-redis's retries
+//     are on.
 //   - The judge can miss two holders if Unlock releases in the background and the lock reuses its owner token.
 //   - The judge does not notice a queue in the lock's key if a waiter sends a thousand commands before it joins.
 //   - The embedded Redis removes a key whose PXAT is the current millisecond, whereas Redis keeps it until that millisecond
 //     is over. A lock that relies on less than a millisecond of its lease may get a false alarm.
 //   - A program keeps its connection, and so its WATCH, after a simulated network error.
-//   - An error reply fails a whole script, so a script passes even if it takes an error from redis.pcall for a success.
+//   - A simulated READONLY or OOM fails a whole script, whereas Redis fails the write inside it. So the judge misses
+//     `if redis.pcall("SET", …) then`, which takes that error for a success. Use redis.call instead.
+//   - The embedded Redis lets a script add a function to a Lua library such as string, which Redis 7 rejects. Run your
+//     scripts once on a real server.
 //   - The judge misses two bugs that only cause a delay: a TryLock that returns false after a slow reply and leaves its
 //     key behind, and a wake-up signal that expires before the waiter reads it.
+//   - In a sequence of calls, the timeline shows the client waiting for a delayed release, but the lock's clock doesn't
+//     advance during that wait. An owner token made from the time can therefore repeat, which can cause a false alarm.
+//     The reported run can still happen if the client can give up at once, as it does on a broken connection.
 //
 // # Locks in Go
 //
@@ -91,10 +110,17 @@
 // A lock must run as a program (see package external) if it
 //
 //   - creates its own Redis client, or uses another one than go-redis v9;
+//   - uses client.WithTimeout, or adds a hook that passes commands on in another goroutine;
 //   - is in a package main, or starts a goroutine that runs until the process ends;
 //   - uses cgo in a package that is copied for each process (see package foreign);
 //   - needs separate variables of a package that is not copied, such as the standard library. For example, each copy of
 //     the lock's package would register the same flag in init.
+//
+// Before go-redis 9.24, client.WithTimeout drops the hooks through which the judge sees commands, so the lock is not judged,
+// even with REDIS_URL. The judge looks for such commands only in a few runs without faults (see package preflight), and
+// misses one that the lock doesn't send there. It also stops looking if the key turns out not to show the owner or the
+// lease, because it then tries to acquire the lock with a client that has no hook. Newer versions keep the hooks, but the
+// simulation ignores the shorter timeout, which can cause a false alarm.
 package userlock
 
 import (

@@ -24,7 +24,8 @@
 // Exercises 4 and 5 require less than their stages, and have shorter answers: a waiter need not recover from a lost reply.
 // Polling solves step 1 of exercise 4, and passes exercise 5. Step 2 of exercise 4 allows 12 commands in a wait of 9 seconds, not
 // counting PING and the handshake. Step 2 of exercise 5 can't pause a watchdog between two Go statements, so it misses the
-// rare deadlock of one that checks its context just before it locks Unlock's mutex.
+// rare deadlock of one that checks its context just before it locks Unlock's mutex. Exercise 5 accepts an Unlock that
+// doesn't wait for its watchdog, because stage 5's doesn't either.
 //
 // # Adding an exercise
 //
