@@ -60,6 +60,7 @@ func TestCommandThatBypassesTheHookIsRefused(t *testing.T) {
 	get := func(pipe redis.Pipeliner) error { return pipe.Get(ctx, "other").Err() }
 	for name, send := range map[string]func(*redis.Client){
 		"command":     func(c *redis.Client) { c.Get(ctx, "other") },
+		"goroutine":   func(c *redis.Client) { go c.Get(ctx, "other") },
 		"pipeline":    func(c *redis.Client) { _, _ = c.Pipelined(ctx, get) },
 		"transaction": func(c *redis.Client) { _, _ = c.TxPipelined(ctx, get) },
 		"watch":       func(c *redis.Client) { _ = c.Watch(ctx, func(*redis.Tx) error { return nil }, "other") },
@@ -102,4 +103,29 @@ func TestSubscriptionIsNoBypass(t *testing.T) {
 		_ = subscription.Close()
 	}
 	require.Nil(t, preflight.Check(t, subjectWithExtra("refusal", subscribe)).Said)
+}
+
+// asyncHook passes each command on in a new goroutine, as a hook that enforces a timeout does.
+type asyncHook struct{}
+
+func (asyncHook) DialHook(next redis.DialHook) redis.DialHook { return next }
+
+func (asyncHook) ProcessPipelineHook(next redis.ProcessPipelineHook) redis.ProcessPipelineHook {
+	return next
+}
+
+func (asyncHook) ProcessHook(next redis.ProcessHook) redis.ProcessHook {
+	return func(ctx context.Context, cmd redis.Cmder) error {
+		result := make(chan error)
+		go func() { result <- next(ctx, cmd) }()
+		return <-result
+	}
+}
+
+func TestLocksOwnHookIsNoBypass(t *testing.T) {
+	subject := locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
+		client.AddHook(asyncHook{})
+		return lua.New(client, name)
+	}}
+	require.Nil(t, preflight.Check(t, subject).Said)
 }
