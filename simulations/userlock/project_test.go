@@ -127,6 +127,22 @@ func shopProject(t *testing.T, files map[string]string) string {
 }
 
 // The locks use go-redis v9, the only client that is available offline. The runner knows no client.
+func TestOptionalCallsOfTheProgramAdapter(t *testing.T) {
+	testlevel.Long(t)
+	const methods = `
+func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error { _, err := l.TryLock(ctx, ttl); return err }
+func (l *Lock) Context() context.Context { return context.Background() }
+func (l *Lock) FencingToken() int64 { return 1 }
+`
+	dir := shopProject(t, map[string]string{
+		"lock/lock.go": lockWithToken(`"crypto/rand"`, "rand.Text()") + methods,
+		"lock/lab_adapter.go": labFile(t, foreign.ProgramAdapter,
+			"go-redis/redis/v8", "redis/go-redis/v9", "// Lock:", "Lock:", "// Lost:", "Lost:", "// Token:", "Token:"),
+	})
+	c := conclude(t, Lock{Program: "lock/lab_adapter.go", Dir: dir, Race: "misdelete"})
+	require.Equal(t, []string{"TryLock", "Unlock", "Lock", "Context", "FencingToken"}, c.Methods, "%s%s", c.Compiler, c.Reason)
+}
+
 func TestProgramAdapter(t *testing.T) {
 	testlevel.Long(t)
 	adapter := func(replacements ...string) string {
