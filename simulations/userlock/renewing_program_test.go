@@ -100,7 +100,7 @@ func TestSequencesInRealTime(t *testing.T) {
 	}
 }
 
-// A quarter of the lease passes before the renewal is sent, so a read timeout of half a lease would hide the bug.
+// The simulated read timeout scales to half of a constant lease, which would end the renewal in time and hide the bug.
 func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
 	testlevel.Long(t)
 	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())

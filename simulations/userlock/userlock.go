@@ -110,17 +110,17 @@
 // A lock must run as a program (see package external) if it
 //
 //   - creates its own Redis client, or uses another one than go-redis v9;
-//   - uses client.WithTimeout, or adds a hook that passes commands on in another goroutine;
+//   - uses client.WithTimeout, or keeps a subscription open for the whole process;
 //   - is in a package main, or starts a goroutine that runs until the process ends;
 //   - uses cgo in a package that is copied for each process (see package foreign);
 //   - needs separate variables of a package that is not copied, such as the standard library. For example, each copy of
 //     the lock's package would register the same flag in init.
 //
-// Before go-redis 9.24, client.WithTimeout drops the hooks through which the judge sees commands, so the lock is not judged,
-// even with REDIS_URL. The judge looks for such commands only in a few runs without faults (see package preflight), and
-// misses one that the lock doesn't send there. It also stops looking if the key turns out not to show the owner or the
-// lease, because it then tries to acquire the lock with a client that has no hook. Newer versions keep the hooks, but the
-// simulation ignores the shorter timeout, which can cause a false alarm.
+// Before go-redis 9.24, client.WithTimeout drops the hooks through which the judge sees commands, so a lock that uses it is
+// not judged, even with REDIS_URL. The judge looks for such commands only in a few runs without faults (see package
+// preflight), so it misses one that the lock doesn't send there. It can also miss one if the key doesn't show the owner or
+// the lease: the check is off while the judge probes such a lock, because the probing client has no hook either. Newer
+// versions keep the hooks, but the simulation ignores the shorter timeout, which can cause a false alarm.
 package userlock
 
 import (
