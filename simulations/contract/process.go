@@ -86,9 +86,12 @@ func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
 // Context calls Context. Only the rules of contextContract use it.
 func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }
 
+// note adds something that happens to the process to the transcript.
+func (p *process) note(event string) { p.transcript.add(p.letter, line{text: event}) }
+
 // crash makes the process look dead to Redis and to the other processes, until restart.
 func (p *process) crash() {
-	p.transcript.add(p.letter, line{text: i18n.Text("crashes")})
+	p.note(i18n.Text("crashes"))
 	p.wire.Cut()
 }
 

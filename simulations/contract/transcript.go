@@ -4,14 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/redis/go-redis/v9"
 
@@ -41,6 +38,8 @@ type transcript struct {
 	earlier []line // the last ends of calls among them
 	running []call
 	latest  time.Duration // the time of the last line, or of the last call
+
+	remarks sync.Map // from a running redis.Cmder to the string that follows its reply
 }
 
 // call is a call of the lock. ttl is "" if the method takes none.
@@ -82,8 +81,31 @@ func (t *transcript) forget(process string) {
 	t.lines = slices.DeleteFunc(t.lines, func(l line) bool { return l.process == process })
 }
 
+// clear removes the latest lines, so that a rule with several rounds shows only the one that fails.
+func (t *transcript) clear() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.lines = nil
+}
+
+// annotate adds a remark to the lines that running commands get when their replies arrive.
+func (t *transcript) annotate(cmds []redis.Cmder, remark string) {
+	for _, cmd := range cmds {
+		t.remarks.Store(cmd, remark)
+	}
+}
+
+// markLateReply notes that Redis has just run these commands. Otherwise, they would seem to run when their replies arrive.
+func (t *transcript) markLateReply(cmds []redis.Cmder) {
+	t.annotate(cmds, i18n.Sprintf("(late reply: Redis ran it at %gs)", inSeconds(time.Since(t.start))))
+}
+
+func inSeconds(d time.Duration) float64 {
+	return float64(d.Round(time.Millisecond).Milliseconds()) / 1000
+}
+
 func (t *transcript) format(process, text string) string {
-	return fmt.Sprintf("%5gs %-4s %s\n", float64(t.latest.Round(time.Millisecond).Milliseconds())/1000, process, text)
+	return fmt.Sprintf("%5gs %-4s %s\n", inSeconds(t.latest), process, text)
 }
 
 // String returns the latest lines.
@@ -182,8 +204,12 @@ func (t *transcript) recordCommands(process string, client redis.UniversalClient
 			}
 			resent := redis.HasErrorPrefix(result, "NOSCRIPT") // the client sends the text of the script next
 			if !resent && (names == nil || slices.Contains(names, cmd.Name())) {
+				text := describeCommand(cmd) + " -> " + describeReply(cmd, result)
+				if remark, found := t.remarks.LoadAndDelete(cmd); found {
+					text += " " + remark.(string)
+				}
 				t.add(process, line{
-					text:          describeCommand(cmd) + " -> " + describeReply(cmd, result),
+					text:          text,
 					sendsDuration: slices.ContainsFunc(cmd.Args(), func(arg any) bool { _, is := arg.(time.Duration); return is }),
 					scriptNil:     strings.HasPrefix(cmd.Name(), "eval") && errors.Is(result, redis.Nil),
 					unsuccessful:  isUnsuccessful(cmd, result),
@@ -197,66 +223,6 @@ func (t *transcript) recordCommands(process string, client redis.UniversalClient
 // isUnsuccessful reports whether the reply is an error, nil or 0. From PUBLISH, 0 only means that no process waits.
 func isUnsuccessful(cmd redis.Cmder, err error) bool {
 	return err != nil || (describeReply(cmd, err) == "0" && cmd.Name() != "publish")
-}
-
-// describeCommand names the arguments of a script as Lua does.
-func describeCommand(cmd redis.Cmder) string {
-	args := cmd.Args()
-	words := []string{strings.ToUpper(cmd.Name())}
-	keys, isScript := 0, false
-	if strings.HasPrefix(cmd.Name(), "eval") && len(args) > 2 {
-		keys, isScript = args[2].(int)
-	}
-	if !isScript {
-		for _, arg := range args[1:] {
-			words = append(words, describeValue(arg))
-		}
-		return strings.Join(words, " ")
-	}
-	words[0] = "EVAL"
-	for i, arg := range args[3:] {
-		name := fmt.Sprintf("KEYS[%d]", i+1)
-		if i >= keys {
-			name = fmt.Sprintf("ARGV[%d]", i+1-keys)
-		}
-		words = append(words, name+" = "+describeValue(arg))
-	}
-	return strings.Join(words, " ")
-}
-
-// describeValue returns an argument as go-redis sends it.
-func describeValue(arg any) string {
-	if d, ok := arg.(time.Duration); ok {
-		return fmt.Sprintf("%d (time.Duration)", d.Nanoseconds())
-	}
-	if text, ok := arg.([]byte); ok {
-		arg = string(text)
-	}
-	return printable(fmt.Sprint(arg))
-}
-
-// printable quotes a text that a terminal cannot show in one line, such as a token of random bytes, and an empty one.
-func printable(text string) string {
-	if text == "" || !utf8.ValidString(text) || strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
-		return strconv.Quote(text)
-	}
-	return text
-}
-
-// describeReply calls Val, which every type of command has with a result of its own type.
-func describeReply(cmd redis.Cmder, err error) string {
-	if ttl, ok := cmd.(*redis.DurationCmd); ok && err == nil && ttl.Val() < 0 {
-		return fmt.Sprint(ttl.Val().Nanoseconds()) // go-redis returns Redis's -1 and -2 as nanoseconds
-	}
-	switch value := reflect.ValueOf(cmd).MethodByName("Val"); {
-	case errors.Is(err, redis.Nil):
-		return "nil"
-	case err != nil:
-		return strings.Join(strings.Fields(err.Error()), " ")
-	case value.IsValid():
-		return printable(fmt.Sprint(value.Call(nil)[0]))
-	}
-	return "OK"
 }
 
 // recordCall notes that a call has begun.

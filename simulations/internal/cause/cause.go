@@ -99,6 +99,7 @@ const (
 	TimerNotMoved    Cause = "timer-not-moved"    // every renewal has succeeded, but Context is cancelled after the first lease
 	DeniesRelease    Cause = "denies-release"     // Unlock has deleted the key and returned ErrNotHeld
 	StillHeld        Cause = "still-held"         // Unlock has returned ErrNotHeld, and the next TryLock ErrHeld
+	LeftBehind       Cause = "left-behind"        // Lock has returned an error, but its key is still there
 	UnlockOmitsLoss  Cause = "unlock-omits-loss"  // Context has reported the loss, and Unlock has not
 	NotWrapped       Cause = "not-wrapped"        // an error has the text of the expected one, but does not wrap it
 	ParsesOK         Cause = "parses-ok"          // a call has read the reply OK as a bool or a number
