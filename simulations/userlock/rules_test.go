@@ -154,3 +154,31 @@ func TestViolationOfRuleHasRunAndStage(t *testing.T) {
 		require.Contains(t, again.Story, violation.Transcript, folder)
 	}
 }
+
+func TestLateReplyChecksExist(t *testing.T) {
+	var names []string
+	for _, race := range simulations.Scenarios() {
+		names = append(names, race.Name)
+	}
+	for _, rule := range contract.ExerciseRules(simulations.Stages()[3]) {
+		names = append(names, rule.Name)
+	}
+	require.Subset(t, names, lateReplyChecks)
+}
+
+// The learner sees what was printed in the last run, so that must be the one that fails.
+func TestRepetitionEndsWithTheFirstFailure(t *testing.T) {
+	s := new(session)
+	s.Checklist = new(Checklist)
+	for failsIn := 1; failsIn <= lateReplyRuns; failsIn++ {
+		runs := 0
+		found := s.repeatIfRandom("wait-budget", func() Finding {
+			if runs++; runs == failsIn {
+				return Finding{Verdict: verdict.Broken}
+			}
+			return Finding{Verdict: verdict.Holds}
+		})
+		require.Equal(t, verdict.Broken, found.Verdict)
+		require.Equal(t, failsIn, runs)
+	}
+}

@@ -114,6 +114,15 @@ var lateReplies = []answer{
 		edits: afterLateSuccess("l.release(context.Background(), l.token)")},
 	{exercise: 5, name: "a release that keeps the token", solved: true, breaks: "the rest of the contract", rule: releaseAdvice, story: "on the same *Lock",
 		edits: afterLateSuccess("l.watch.Load().stop()\nl.release(ctx, l.token)")},
+	{exercise: 4, name: "a select with a buffered channel", solved: true, breaks: "the contract", rule: releaseAdvice, advice: "unbuffered",
+		transcript: "late reply", edits: wrapLock(strings.Replace(releasesLateSuccess, "chan error", "chan error, 1", 1))},
+	{exercise: 8, name: "a select with a buffered channel", solved: true, breaks: "wait-budget", advice: "unbuffered", onlyPrinted: "sent", edits: []edit{
+		{"make(chan error)", "make(chan error, 1)"},
+		{"case done <- err:", "case done <- err:\nprintln(\"sent\")"},
+		{"_ = l.release(ctx) //", "println(\"released\")\n_ = l.release(ctx) //"},
+	}},
+	{exercise: 8, name: "a late release that keeps the token", solved: true, breaks: "the rest of the contract", rule: "even while a command is running",
+		edits: []edit{{"_ = l.release(ctx) //", "defer func(token string) { l.token = token }(l.token)\n_ = l.release(ctx) //"}}},
 
 	// These follow the rule's advice.
 	{exercise: 4, name: "Unlock after a late success", solved: true, edits: afterLateSuccess("l.Unlock(ctx)")},

@@ -62,8 +62,9 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 		return judged, nil
 	}
 	judged.Crash = cmp.Or(judged.Crash, crashSentence(judged.Last()))
-	judged.Advice = cmp.Or(e.deniedRelease(judged.Last()), commonMistake(files, judged.Last()), timingMistake(judged.Last()), e.slowWaiter(judged.Last()))
-	if busy := judged.Last().Cause == cause.Busy; busy || judged.Crash != "" {
+	last := judged.Last()
+	judged.Advice = cmp.Or(e.deniedRelease(last), commonMistake(files, last), bufferedSelect(files, last), timingMistake(last), e.slowWaiter(last))
+	if busy := last.Cause == cause.Busy; busy || judged.Crash != "" {
 		judged.Advice = e.missingUnlock(files, busy)
 	}
 	judged.Advice = strings.TrimSpace(e.shippedScript(root, files) + "\n\n" + judged.Advice)
