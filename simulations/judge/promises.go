@@ -31,6 +31,8 @@ const (
 // CrashHalf is the first half of the meaning of NoOrphan. It is all that a lock promises if it cannot wait.
 const CrashHalf = "a crash blocks the lock for one TTL at most."
 
+const lostReplyHalf = "A lock that can wait also promises that a lost reply does not lock out the process that sent the command."
+
 // meanings describe the promises that a lock can choose to make, in the order of the stages.
 var meanings = []struct {
 	of       Invariant
@@ -38,7 +40,7 @@ var meanings = []struct {
 }{
 	{OwnerOnly, i18n.Mark("no command deletes or changes a key that another process set.")},
 	{Exclusion, i18n.Mark("two processes are never in the critical section at the same time, unless one is paused or was told that its lock is lost.")},
-	{NoOrphan, i18n.Mark(CrashHalf + " A lock that can wait also promises that a lost reply does not lock out the process that sent the command.")},
+	{NoOrphan, i18n.Mark(CrashHalf + " A process must release a lock that it no longer uses. " + lostReplyHalf)},
 	{BoundedWait, i18n.Mark("no wait outlasts its timeout, and a waiter gets a free lock in less than half a second.")},
 	{Told, i18n.Mark("unless it is paused, a holder learns that it lost the lock before another process can acquire it.")},
 	{Honest, i18n.Mark("no process is refused, or told that it does not hold the lock, because of its own earlier command.")},
@@ -53,7 +55,7 @@ func Invariants() (all []Invariant) {
 	return all
 }
 
-// Meaning describes the promise in one sentence, in the language of the output; "" if it is unknown.
+// Meaning describes the promise briefly, in the language of the output; "" if it is unknown.
 func (i Invariant) Meaning() string {
 	for _, m := range meanings {
 		if m.of == i {
@@ -63,13 +65,32 @@ func (i Invariant) Meaning() string {
 	return ""
 }
 
-// MeaningIn is the part of Meaning that a run tests. The second half of NoOrphan needs a command without a reply.
+// MeaningIn is the part of Meaning that a run tests. For NoOrphan, that depends on whether a process has left its lock
+// behind, and on whether a command got no reply.
 func (i Invariant) MeaningIn(run trace.Trace) string {
 	unanswered := func(e trace.Event) bool { return faults.EventOf(e.Kind).Unanswered }
-	if i == NoOrphan && !slices.ContainsFunc(run, unanswered) {
-		return i18n.Text(CrashHalf)
+	switch {
+	case i != NoOrphan:
+		return i.Meaning()
+	case leavesLockBehind(run):
+		return i18n.Text("a process must release a lock that it no longer uses.")
+	case slices.ContainsFunc(run, unanswered):
+		return i18n.Text(CrashHalf + " " + lostReplyHalf)
 	}
-	return i.Meaning()
+	return i18n.Text(CrashHalf)
+}
+
+// leavesLockBehind reports whether a key or its renewals outlast the use of the lock, and no crash explains that.
+func leavesLockBehind(run trace.Trace) bool {
+	return slices.ContainsFunc(run, func(e trace.Event) bool {
+		switch e.Conflict.Kind {
+		case trace.NotReleased, trace.SendsAfterEnd:
+			return true
+		case trace.NeverExpires:
+			return !run.Has(trace.Crashed)
+		}
+		return false
+	})
 }
 
 // OnlyCrashes reports whether only the first half of NoOrphan is meant if these promises of a lock are checked: they are
