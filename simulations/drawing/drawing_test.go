@@ -1,7 +1,9 @@
 package drawing
 
 import (
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -49,6 +51,45 @@ func TestOrphanHasItsOwnersSourceLines(t *testing.T) {
 		end.SetConflict(trace.Conflict{Kind: kind, Process: "A"}, 0)
 		require.Equal(t, "B sent a script at lock.go:9.", SourceLines(trace.Trace{set, entered, end}), kind)
 	}
+}
+
+func TestProlongedLeaseHasItsSendersSourceLine(t *testing.T) {
+	command := func(process, name, source string, ends time.Duration) trace.Event {
+		return trace.Event{Kind: trace.Carried, Actor: process, Command: trace.Command{Name: name}, Source: source, Owner: "A", Ends: ends}
+	}
+	const byOwner, byOther = "A sent SET at lock.go:1.", "B sent PEXPIRE at lock.go:2."
+	for name, c := range map[string]struct {
+		ends       time.Duration
+		afterCrash trace.Trace
+		want       string
+	}{
+		"prolonged":         {10, trace.Trace{command("B", "pexpire", "lock.go:2", 11)}, byOther},
+		"noticed later":     {10, trace.Trace{command("B", "pexpire", "lock.go:2", 11), command("C", "set", "lock.go:1", 11)}, byOther},
+		"in a pipeline":     {10, trace.Trace{command("B", "setnx", "lock.go:2", 10), command("B", "pexpire", "lock.go:2", 11)}, byOther},
+		"made permanent":    {10, trace.Trace{command("B", "persist", "lock.go:2", 0)}, "B sent PERSIST at lock.go:2."},
+		"unchanged":         {99, trace.Trace{command("B", "pexpire", "lock.go:2", 99)}, byOwner},
+		"shortened":         {99, trace.Trace{command("B", "pexpire", "lock.go:2", 11)}, byOwner},
+		"missing TTL added": {0, trace.Trace{command("B", "pexpire", "lock.go:2", 11)}, byOwner},
+	} {
+		for _, kind := range []trace.ConflictKind{trace.OutlivesOwner, trace.HeldByDead} {
+			run := trace.Trace{command("A", "set", "lock.go:1", c.ends), {Kind: trace.Crashed, Actor: "A", Owner: "A", Ends: c.ends}}
+			run = append(run, c.afterCrash...)
+			run[len(run)-1].SetConflict(trace.Conflict{Kind: kind, Process: "A"}, 1)
+			require.Equal(t, c.want, SourceLines(run), "%s, %s", name, kind)
+		}
+	}
+}
+
+func TestSourceLinesNameTheMarkedCommandOfAPipeline(t *testing.T) {
+	var pipeline trace.Trace
+	for _, name := range []string{"setnx", "pexpire", "del"} {
+		e := trace.Event{Kind: trace.Carried, Actor: "B", Command: trace.Command{Name: name}, Source: "lock.go:2"}
+		marked := e
+		marked.SetConflict(trace.Conflict{Kind: trace.LeaseChanged, Process: "A"}, 0)
+		require.Equal(t, "B sent "+strings.ToUpper(name)+" at lock.go:2.", SourceLines(append(pipeline, marked)))
+		pipeline = append(pipeline, e)
+	}
+	require.Equal(t, "B sent SETNX at lock.go:2.", SourceLines(pipeline))
 }
 
 func TestChineseTextIsWrapped(t *testing.T) {
