@@ -1,7 +1,7 @@
 // Package workshop defines the exercises, and judges the code that readers write in them. Start with the list
 // in list.go, which adds those of package shopcheck.
 // files.go reads and resets the files of an exercise, run.go judges them with package userlock,
-// declarations.go checks them before they are built, and mistakes.go and timing.go find common mistakes.
+// declarations.go checks them before they are built, and mistakes.go, timing.go and buffered_select.go find common mistakes.
 //
 // Each exercise is a package that only its own test imports, so that the lab works while it does not compile.
 //
@@ -21,11 +21,23 @@
 // 2 of exercise 5. Some exercises end with another race or rule that the same bug breaks. What the reader's code prints is shown
 // for the failing run only. Correct solutions for earlier starters must still pass.
 //
+// When an attempt succeeds after its context is done, a select can have two ready cases, and Go picks one at random. So
+// an exercise runs the race wait-budget and the rule "wait: a reply after the deadline" up to 20 times, also with RACE=.
+//
+// # What is not checked
+//
+// Exercises 2 and 7 accept an owner token made from the clock's nanoseconds.
+//
 // Exercises 4 and 5 require less than their stages, and have shorter answers: a waiter need not recover from a lost reply.
 // Polling solves step 1 of exercise 4, and passes exercise 5. Step 2 of exercise 4 allows 12 commands in a wait of 9 seconds, not
 // counting PING and the handshake. Step 2 of exercise 5 can't pause a watchdog between two Go statements, so it misses the
 // rare deadlock of one that checks its context just before it locks Unlock's mutex. Exercise 5 accepts an Unlock that
 // doesn't wait for its watchdog, because stage 5's doesn't either.
+//
+// Exercise 8 accepts a Lock that finishes a short sleep after its context is done, or that retries after errors. It doesn't
+// check which error Lock returns, a call of Lock on a *Lock that is held or busy, or a second key that expires.
+//
+// None of exercises 9 to 13 tries a database error or a cancelled request.
 //
 // # Adding an exercise
 //
