@@ -28,7 +28,7 @@ const (
 	Sound Invariant = "sound"
 )
 
-// CrashHalf is the first half of the meaning of NoOrphan. It is all that a lock promises if it cannot wait.
+// CrashHalf is the part of NoOrphan that is about crashes. By default, the explorer checks only this part for a lock that cannot wait.
 const CrashHalf = "a crash blocks the lock for one TTL at most."
 
 const lostReplyHalf = "A lock that can wait also promises that a lost reply does not lock out the process that sent the command."
