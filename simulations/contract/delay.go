@@ -25,6 +25,14 @@ func (d *delay) end() {
 	close(d.ended)
 }
 
+// claims reports whether the current command is the one to delay. The client doesn't send one whose context is done.
+func (d *delay) claims(ctx context.Context, due func() bool) bool {
+	if d.used.Load() || ctx.Err() != nil {
+		return false
+	}
+	return due() && d.used.CompareAndSwap(false, true)
+}
+
 // hold blocks until the delay or the test has ended.
 func (d *delay) hold(test context.Context) {
 	close(d.began)
@@ -38,7 +46,7 @@ func (d *delay) hold(test context.Context) {
 func (rt *ruleTest) delayRequest(p *process, due func() bool) *delay {
 	d := newDelay()
 	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
-		if ctx.Err() != nil || !due() || d.used.Swap(true) {
+		if !d.claims(ctx, due) {
 			return send(ctx, cmds)
 		}
 		p.note(i18n.Sprintf("%s hangs on its way to Redis", commandNames(cmds)))
@@ -54,7 +62,7 @@ func (rt *ruleTest) delayReply(p *process, due func() bool) *delay {
 	d := newDelay()
 	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
 		err := send(ctx, cmds)
-		if ctx.Err() != nil || redis.HasErrorPrefix(err, "NOSCRIPT") || !due() || d.used.Swap(true) {
+		if redis.HasErrorPrefix(err, "NOSCRIPT") || !d.claims(ctx, due) {
 			return err
 		}
 		rt.transcript.markLateReply(cmds)

@@ -19,10 +19,11 @@ import (
 
 // poller solves exercise 8, unless one of its traits is a mistake.
 type poller struct {
-	client     redis.UniversalClient
-	key, token string
-	traits     []string
-	gaveUp     bool
+	client         redis.UniversalClient
+	key, token     string
+	traits         []string
+	gaveUp, waited bool
+	lateLocks      int
 }
 
 func pollerWith(traits ...string) locks.Subject {
@@ -72,8 +73,11 @@ func (l *poller) Lock(ctx context.Context, ttl time.Duration) error {
 			return err
 		}
 	}
+	if deadline, limited := ctx.Deadline(); limited && l.has("timeout as TTL") {
+		ttl = min(ttl, time.Until(deadline))
+	}
 	token := rand.Text()
-	for {
+	for l.waited = false; ; l.waited = true {
 		taken, err := l.attempt(ctx, token, ttl)
 		if err != nil {
 			l.gaveUp = true
@@ -116,7 +120,9 @@ func (l *poller) attempt(ctx context.Context, token string, ttl time.Duration) (
 }
 
 func (l *poller) releaseLate(token string) {
+	l.lateLocks++
 	switch ctx := context.Background(); {
+	case l.has("no late release after a wait") && l.waited, l.has("misses the 30th late release") && l.lateLocks == 30:
 	case l.has("no late release"), l.has("releases too early"):
 	case l.has("DEL"), l.has("GET and DEL") && l.client.Get(ctx, l.key).Val() == token:
 		l.client.Del(ctx, l.key)
@@ -147,7 +153,7 @@ func firstBroken(t *testing.T, subject locks.Subject, names ...string) (name str
 	inBubble := func(t *testing.T, test func(*testing.T, func() redis.UniversalClient)) {
 		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 			go test(t, connect)
-			time.Sleep(time.Minute)
+			time.Sleep(time.Hour)
 		})
 	}
 	for _, rule := range slices.Concat(Rules(subject), ExerciseRules(subject)) {
@@ -179,9 +185,12 @@ func TestEachMistakeInGivingUpBreaksItsOwnRule(t *testing.T) {
 		"polls after the deadline":             {silent, `more than a second later`},
 		"polls after a cancellation":           {silent, `more than a second later`},
 		"tries after the release":              {silent, `that acquired the lock`},
+		"timeout as TTL":                       {held, `reaches its deadline\n$`},
+		"no late release after a wait":         {hanging, `late reply.*\n$`},
+		"misses the 30th late release":         {hanging, `late reply.*\n$`},
 		"stays busy":                           {silent, `on the same \*Lock`},
 		"first attempt in the foreground":      {hanging, `Redis runs \w+, but the reply hangs\n.*ctx is cancelled\n$`},
-		"PTTL in the foreground":               {hanging, `PTTL hangs.*\n.*ctx is cancelled\n$`},
+		"PTTL in the foreground":               {hanging, `(?s)PTTL hangs.*ctx is cancelled\n$`},
 		"no late release":                      {hanging, `late reply.*\n$`},
 		"releases too early":                   {hanging, `EVAL .* -> 0\n.*late request`},
 	} {

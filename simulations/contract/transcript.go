@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unicode"
 
 	"github.com/redis/go-redis/v9"
 
@@ -81,11 +82,11 @@ func (t *transcript) forget(process string) {
 	t.lines = slices.DeleteFunc(t.lines, func(l line) bool { return l.process == process })
 }
 
-// clear removes the latest lines, so that a rule with several rounds shows only the one that fails.
+// clear removes all lines, so that a rule with several rounds shows only the one that fails.
 func (t *transcript) clear() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.lines = nil
+	t.lines, t.earlier, t.omitted = nil, nil, false
 }
 
 // annotate adds a remark to the lines that running commands get when their replies arrive.
@@ -151,13 +152,18 @@ func (t *transcript) join(before, after []line) string {
 	for _, l := range slices.Concat(before, gap, t.lines, after) {
 		text += strings.ReplaceAll(l.text, t.name, shownName)
 	}
-	tokens := token.InText(text, "")
+	tokens := slices.DeleteFunc(token.InText(text, ""), isChinese)
 	slices.SortStableFunc(tokens, func(a, b string) int { return strings.Index(text, a) - strings.Index(text, b) })
 	var names []string
 	for i, value := range tokens {
 		names = append(names, value, fmt.Sprintf("<token%d>", i+1))
 	}
 	return strings.NewReplacer(names...).Replace(text)
+}
+
+// isChinese tells a translated phrase, which has no spaces, from a token.
+func isChinese(word string) bool {
+	return strings.ContainsFunc(word, func(r rune) bool { return unicode.Is(unicode.Han, r) })
 }
 
 // cause returns a common mistake that the lines show; "": none.

@@ -40,6 +40,13 @@ func TestTranscriptSaysWhatHasNotReturned(t *testing.T) {
 	require.Equal(t, "no result before the time was up", lines.stillWaiting())
 }
 
+func TestTranscriptTakesNoChinesePhraseForAToken(t *testing.T) {
+	const phrase = "Redis 已执行 SET，但响应卡在网络中"
+	lines := &transcript{name: shownName, start: time.Now()}
+	lines.add("A", line{text: phrase + " N5XW4ZLPNZSW63TFN5XGK33OMU"})
+	require.Contains(t, lines.String(), phrase+" <token1>")
+}
+
 func TestTranscriptFindsCommonMistakes(t *testing.T) {
 	ctx, wrapped := t.Context(), fmt.Errorf("lock: %v", redis.Nil)
 	for _, c := range []struct {

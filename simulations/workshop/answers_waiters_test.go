@@ -123,6 +123,8 @@ var lateReplies = []answer{
 	}},
 	{exercise: 8, name: "a late release that keeps the token", solved: true, breaks: "the rest of the contract", rule: "even while a command is running",
 		edits: []edit{{"_ = l.release(ctx) //", "defer func(token string) { l.token = token }(l.token)\n_ = l.release(ctx) //"}}},
+	{exercise: 5, name: "a release when the wait's context is done", solved: true, breaks: "the contract", rule: "ctx limits only the wait",
+		edits: wrapLock(releasesWithContext)},
 
 	// These follow the rule's advice.
 	{exercise: 4, name: "Unlock after a late success", solved: true, edits: afterLateSuccess("l.Unlock(ctx)")},
@@ -143,6 +145,15 @@ case err := <-done:
 case <-ctx.Done():
 	return ctx.Err()
 }
+`
+	releasesWithContext = `err := l.wait(ctx, ttl)
+if token := l.token; err == nil {
+	context.AfterFunc(ctx, func() {
+		time.Sleep(time.Millisecond) // so that it can't race with an Unlock in another rule
+		_, _ = l.release(context.Background(), token)
+	})
+}
+return err
 `
 	releasesLateSuccess = `done := make(chan error)
 go func() {

@@ -106,7 +106,7 @@ func (c channels) isBuffered(e ast.Expr) bool {
 }
 
 // maySkipCleanup reports whether a select chooses between a send on a buffered channel and a receive that leads to more
-// work. That excludes a channel that is used as a mutex, because there the receiving case only returns.
+// work. That excludes a channel that is used as a mutex, because there the receiving case returns at once.
 func (c channels) maySkipCleanup(choice *ast.SelectStmt) bool {
 	var sending, receiving *ast.CommClause
 	for _, statement := range choice.Body.List {
@@ -117,16 +117,16 @@ func (c channels) maySkipCleanup(choice *ast.SelectStmt) bool {
 				sending = clause
 			}
 		case *ast.ExprStmt:
-			if !onlyReturns(clause) {
+			if !returnsAtOnce(clause) {
 				receiving = clause
 			}
 		}
 	}
 	// If the sending case returns, the cleanup may also follow the select.
-	return sending != nil && receiving != nil && (len(receiving.Body) > 0 || onlyReturns(sending))
+	return sending != nil && receiving != nil && (len(receiving.Body) > 0 || returnsAtOnce(sending))
 }
 
-func onlyReturns(clause *ast.CommClause) bool {
+func returnsAtOnce(clause *ast.CommClause) bool {
 	if len(clause.Body) == 0 {
 		return false
 	}

@@ -35,7 +35,8 @@
 // doesn't wait for its watchdog, because stage 5's doesn't either.
 //
 // Exercise 8 accepts a Lock that finishes a short sleep after its context is done, or that retries after errors. It doesn't
-// check which error Lock returns, a call of Lock on a *Lock that is held or busy, or a second key that expires.
+// check which error Lock returns, a call of Lock on a *Lock that is held or busy, or a second key that expires. It never lets
+// SUBSCRIBE hang. Exercises 4, 5 and 8 give a Lock that has given up one second to clean up, and miss a refused attempt in that time.
 //
 // None of exercises 9 to 13 tries a database error or a cancelled request.
 //
