@@ -40,8 +40,8 @@ import (
 //
 // A holder must not assume that its next write is safe just because Context is
 // not done yet. The process can be paused between the check and the write, and
-// Context may not be cancelled until a few milliseconds after it resumes. Only
-// the data store can reject a late write.
+// a computer whose clock stops while it sleeps trusts its lease for too long.
+// Only the data store can reject a late write.
 //
 // A waiter must not assume that it is next, because a newcomer can acquire the
 // lock first.
@@ -70,7 +70,7 @@ func (l *Lock) request(
 	defer func() { lease.noteReply(retryIn, err) }() // for WithLock
 	reply, sent := l.run(ctx, lease.ttl, lockScript, l.lockKeys(),
 		lease.token, lease.ttl.Milliseconds(), subscribed)
-	lease.sent = sent
+	lease.sent.Store(&sent)
 	ms, err := reply.Int64()
 	if err == nil && ms == 0 && !lease.valid() {
 		return 0, ErrLost // the reply took longer than the lease
@@ -124,8 +124,8 @@ type leaseInfo struct {
 	token string
 	ttl   time.Duration // in whole milliseconds, as sent to Redis
 	// sent is the time just before the last request or the last successful
-	// renewal was sent.
-	sent time.Time
+	// renewal was sent. Any goroutine that checks Context reads it.
+	sent atomic.Pointer[time.Time]
 	// lastErr is the error from a waiter's last request, or nil if Redis
 	// answered it.
 	lastErr atomic.Pointer[error]
@@ -196,6 +196,9 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 // or at the next renewal if the key was deleted. Unlock cancels it with
 // cause ErrNotHeld. If the lock is not held, Context returns a cancelled
 // context.
+//
+// Its Err and Done read the clock, so they never wait for a late timer. A
+// child context or a Done channel from before the expiry may have to.
 func (l *Lock) Context() context.Context {
 	if w := l.watchdog.Load(); w != nil {
 		return w.ctx
@@ -204,8 +207,8 @@ func (l *Lock) Context() context.Context {
 }
 
 // Unlock stops the watchdog and deletes the key if it contains our token.
-// Otherwise it returns ErrNotHeld. If Context was already cancelled with
-// ErrLost, the result includes ErrLost.
+// Otherwise it returns ErrNotHeld. If the lease expired during the work or
+// Context was already cancelled with ErrLost, the result includes ErrLost.
 //
 // Unlock works even if ctx is done. It has its own deadline of one ttl (at
 // least a second), which ends a wait for a pooled connection or for a Cluster

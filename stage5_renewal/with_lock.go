@@ -46,11 +46,22 @@ func WithLock(
 		}
 	}()
 
-	workCtx, cancel := context.WithCancelCause(ctx)
+	workCtx, cancel := cancelOnLoss(ctx, lock.Context())
 	defer cancel(nil)
-	held := lock.Context()
-	context.AfterFunc(held, func() { cancel(context.Cause(held)) })
 	return work(workCtx)
+}
+
+// cancelOnLoss returns a child of ctx that is also cancelled with held, and with
+// the same cause. Its Err and Done ask held first, so they read the clock too.
+func cancelOnLoss(ctx, held context.Context) (context.Context, context.CancelCauseFunc) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	forwardLoss := func() {
+		if held.Err() != nil {
+			cancel(context.Cause(held))
+		}
+	}
+	context.AfterFunc(held, forwardLoss) // for code that is already waiting
+	return &checkedContext{ctx, forwardLoss}, cancel
 }
 
 // acquireWithin tries to acquire the lock within wait and returns nil if it

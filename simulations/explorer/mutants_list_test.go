@@ -5,6 +5,9 @@ import (
 	"redislocklab/simulations/judge"
 )
 
+// noClockCheck leaves it to stage 5's timers to cancel the context. Otherwise the check would make up for a mutant's error.
+var noClockCheck = edit{"renew.go", "if !lease.valid() {", "if false {"}
+
 // The five stages as they are, and then what can be spoilt in them.
 var mutants = []mutant{
 	{name: "stage 1", stage: 1, breaks: judge.OwnerOnly},
@@ -115,6 +118,7 @@ var mutants = []mutant{
 		{"renew.go", "validUntil()), lose)", "validUntil()), func() {})"},
 		{"renew.go", "\t\t\t\tlose()\n\t\t\tcase lease", "\t\t\tcase lease"},
 		{"renew.go", "context.WithDeadline(ctx, validUntil)", "context.WithCancel(ctx)"},
+		noClockCheck,
 	}},
 	{"renewal adds to the old TTL", 5, judge.NoOrphan, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"extend.lua", "KEYS[1], ARGV[2])", "KEYS[1], redis.call('PTTL', KEYS[1]) + ARGV[2])"},
@@ -124,20 +128,23 @@ var mutants = []mutant{
 	}},
 	{"a renewal that failed counts", 5, judge.Told, explorer.Bounds{Faults: 1}, []edit{
 		{"renew.go", "case reply.err != nil: // the next renewal may still be in time", "case reply.err != nil:\n\t\t\t\texpiry.Reset(lease.ttl)"},
+		noClockCheck,
 	}},
 	{"a loss is told at the next renewal only", 5, judge.Told, explorer.Bounds{}, []edit{
 		{"renew.go", "validUntil()), lose)", "validUntil()), func() {})"},
 		{"renew.go", "context.WithDeadline(ctx, validUntil)", "context.WithTimeout(ctx, lease.ttl)"},
+		noClockCheck,
 	}},
 	{"validity from the reply on", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
 		{"lock.go", "reply, sent :=", "reply, _ :="},
-		{"lock.go", "lease.sent = sent", "lease.sent = time.Now()"},
+		{"lock.go", "lease.sent.Store(&sent)", "sent := time.Now()\n\tlease.sent.Store(&sent)"},
 	}},
 	{"a grant that came too late", 5, judge.Exclusion, explorer.Bounds{Faults: 1}, []edit{
 		{"lock.go", "!lease.valid()", "false"},
 		{"attempt.go", "case !lease.valid():", "case false:"},
 		// Harmless by itself. Without it, the Context would end at the instant of the return, and the holder counts as told.
-		{"renew.go", "time.Until(lease.sent.Add(lease.ttl/3))", "max(time.Until(lease.sent.Add(lease.ttl/3)), time.Millisecond)"},
+		{"renew.go", "time.Until(due)", "max(time.Until(due), time.Millisecond)"},
+		noClockCheck,
 	}},
 	{"a late request shortens the next lease", 5, judge.OwnerOnly, explorer.Bounds{Expiries: -1, Faults: 1}, []edit{
 		{"lock.lua", "if not owner or redis.call('PTTL', KEYS[1]) < ttl then", "if true then"},

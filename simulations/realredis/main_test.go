@@ -66,4 +66,5 @@ func TestMain(m *testing.M) {
 var roles = map[string]func(){
 	"locker":   runLocker,
 	"intruder": runIntruder,
+	"frozen":   runFrozenHolder,
 }

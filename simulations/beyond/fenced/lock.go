@@ -28,6 +28,8 @@ import (
 // represents a single holder, so a call made while another is in progress
 // returns ErrBusy without contacting Redis.
 //
+// Context can't prevent a late write: the process can be paused between the check and the
+// write, and a computer whose clock stops while it sleeps trusts its lease for too long.
 // A holder must send FencingToken with every read and every write, and must NOT assume that
 // the token is enough: the store has to compare it. The counter is in the same Redis as the
 // lock, so a failover can lose both, and the same token is issued twice.
@@ -56,7 +58,7 @@ func (l *Lock) request(
 ) (retryIn time.Duration, err error) {
 	reply, sent := l.run(ctx, lease.ttl, lockScript, l.lockKeys(),
 		lease.token, lease.ttl.Milliseconds(), subscribed)
-	lease.sent = sent
+	lease.sent.Store(&sent)
 	numbers, err := reply.Int64Slice()
 	if err != nil {
 		return 0, explainLPOS(err)
@@ -117,8 +119,8 @@ type leaseInfo struct {
 	fence int64
 	ttl   time.Duration // in whole milliseconds, as sent to Redis
 	// sent is the time just before the last request or the last successful
-	// renewal was sent.
-	sent time.Time
+	// renewal was sent. Any goroutine that checks Context reads it.
+	sent atomic.Pointer[time.Time]
 	// lastErr is the error from a waiter's last request, or nil if Redis
 	// answered it.
 	lastErr atomic.Pointer[error]
@@ -185,6 +187,9 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 // or at the next renewal if the key was deleted. Unlock cancels it with
 // cause ErrNotHeld. If the lock is not held, Context returns a cancelled
 // context.
+//
+// Its Err and Done read the clock, so they never wait for a late timer. A
+// child context or a Done channel from before the expiry may have to.
 func (l *Lock) Context() context.Context {
 	if w := l.watchdog.Load(); w != nil {
 		return w.ctx
@@ -204,8 +209,8 @@ func (l *Lock) FencingToken() int64 {
 }
 
 // Unlock stops the watchdog and deletes the key if it contains our token.
-// Otherwise it returns ErrNotHeld. If Context was already cancelled with
-// ErrLost, the result includes ErrLost.
+// Otherwise it returns ErrNotHeld. If the lease expired during the work or
+// Context was already cancelled with ErrLost, the result includes ErrLost.
 //
 // Unlock works even if ctx is done. It has its own deadline of one ttl (at
 // least a second), which ends a wait for a pooled connection or for a Cluster

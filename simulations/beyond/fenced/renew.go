@@ -10,7 +10,7 @@ import (
 
 // A watchdog renews one lease until it is stopped or the lease is lost.
 type watchdog struct {
-	ctx    context.Context // returned by Lock.Context
+	ctx    *checkedContext // returned by Lock.Context
 	cancel context.CancelCauseFunc
 	start  *time.Timer   // starts renewLoop
 	done   chan struct{} // closed once renewLoop returns or can't start
@@ -24,8 +24,14 @@ func (l *Lock) startWatchdog(
 	ctx context.Context, lease *leaseInfo,
 ) *watchdog {
 	w := &watchdog{done: make(chan struct{}), fence: lease.fence}
-	w.ctx, w.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
-	w.start = time.AfterFunc(time.Until(lease.sent.Add(lease.ttl/3)), func() {
+	ctx, w.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
+	w.ctx = &checkedContext{ctx, func() { // Err and Done call this first
+		if !lease.valid() {
+			w.cancel(ErrLost)
+		}
+	}}
+	due := lease.sent.Load().Add(lease.ttl / 3)
+	w.start = time.AfterFunc(time.Until(due), func() {
 		defer close(w.done)
 		l.renewLoop(w, lease)
 	})
@@ -36,7 +42,7 @@ func (l *Lock) startWatchdog(
 // If a renewal fails and the next would be too late, it retries sooner.
 // It cancels w.ctx, the holder's context, as soon as the lock is lost.
 func (l *Lock) renewLoop(w *watchdog, lease *leaseInfo) {
-	// This timer cancels the context even if Redis never replies.
+	// This timer wakes code that waits on Done, even if Redis never replies.
 	lose := func() { w.cancel(ErrLost) }
 	expiry := time.AfterFunc(time.Until(lease.validUntil()), lose)
 	defer expiry.Stop()
@@ -101,6 +107,7 @@ func (l *Lock) renewOnce(ctx context.Context, lease *leaseInfo, validUntil time.
 // does not wait for a renewal in flight, which has no effect once our token is
 // gone from Redis.
 func (w *watchdog) stop() error {
+	w.ctx.check() // the lease may have expired unnoticed
 	w.cancel(ErrNotHeld)
 	if w.start.Stop() {
 		close(w.done)
@@ -116,7 +123,7 @@ func (w *watchdog) stop() error {
 // command was sent, so the lease expires here before it does in Redis. It
 // also subtracts one percent to allow for clock drift.
 func (lease *leaseInfo) validUntil() time.Time {
-	return lease.sent.Add(lease.ttl - lease.ttl/100)
+	return lease.sent.Load().Add(lease.ttl - lease.ttl/100)
 }
 
 // valid reports whether the lease that Redis granted is still in effect.
@@ -125,10 +132,28 @@ func (lease *leaseInfo) valid() bool { return time.Now().Before(lease.validUntil
 // grant records a lease that was requested at time sent and reports whether the
 // newest lease is still valid. Replies can arrive out of order.
 func (lease *leaseInfo) grant(sent time.Time) bool {
-	if sent.After(lease.sent) {
-		lease.sent = sent
+	if sent.After(*lease.sent.Load()) {
+		lease.sent.Store(&sent)
 	}
 	return lease.valid()
+}
+
+// A checkedContext calls check, which may cancel it, before Err or Done answers.
+// A timer alone is not enough, because it fires late if the process was paused
+// or its processors are busy.
+type checkedContext struct {
+	context.Context
+	check func()
+}
+
+func (c *checkedContext) Err() error {
+	c.check()
+	return c.Context.Err()
+}
+
+func (c *checkedContext) Done() <-chan struct{} {
+	c.check()
+	return c.Context.Done()
 }
 
 // ErrLost is the cause with which Context ends when the lease could not be renewed. TryLock and

@@ -27,9 +27,10 @@ var ErrLost = errors.New("lock: lost, the lease could not be kept")
 // Lock is the lock at lock:{name} on a majority of the nodes. One *Lock is one holder: a call
 // that starts while another call on it is running returns ErrBusy and sends nothing.
 //
-// A holder must NOT assume that it is alone after its process was paused, after a node
-// restarted without its keys within one TTL, or after the clock of a node jumped. Redlock
-// needs clocks that run at the same speed, and nodes that stay down for one TTL after a crash.
+// A holder must NOT assume that it is alone after a pause that follows its check of Context,
+// after its clock stopped while the computer slept, after a node restarted without its keys
+// within one TTL, or after a node's clock jumped. Only the data store can reject a late write.
+// Redlock needs clocks that run at the same speed, and nodes that stay down for one TTL after a crash.
 // It has no fencing token (Kleppmann, "How to do distributed locking", 2016).
 //
 // A renewal waits for the previous command of its node, so a dead connection can let the key expire
@@ -47,9 +48,9 @@ type Lock struct {
 // lease is one acquisition.
 type lease struct {
 	token     string
-	ttl       time.Duration // in whole milliseconds, as sent
-	sent      time.Time     // just before the first of the last commands that granted it
-	contacted []atomic.Bool // for each node: a command was sent to it, or may have been
+	ttl       time.Duration             // in whole milliseconds, as sent
+	sent      atomic.Pointer[time.Time] // just before the first of the last commands that granted it
+	contacted []atomic.Bool             // for each node: a command was sent to it, or may have been
 
 	endRequests context.CancelFunc // keeps a request from being sent after the release
 }
@@ -90,11 +91,12 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 		return false, err
 	}
 	lease := &lease{
-		token: rand.Text(), ttl: ttl.Truncate(time.Millisecond), sent: time.Now(),
+		token: rand.Text(), ttl: ttl.Truncate(time.Millisecond),
 		contacted: make([]atomic.Bool, len(l.nodes)),
 	}
+	sent := time.Now()
 	votes := l.request(ctx, lease)
-	if l.granted(votes) && lease.grant(lease.sent) {
+	if l.granted(votes) && lease.grant(sent) {
 		l.lease = lease
 		l.renew.Store(l.startRenewal(ctx, lease))
 		return true, nil
@@ -117,6 +119,9 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // majority, or at the next renewal if a majority lost the key. Unlock cancels
 // it with cause ErrNotHeld. If the lock is not held, Context returns a
 // cancelled context.
+//
+// Its Err and Done read the clock, so they never wait for a late timer. A
+// child context or a Done channel from before the expiry may have to.
 func (l *Lock) Context() context.Context {
 	if renew := l.renew.Load(); renew != nil {
 		return renew.ctx
@@ -127,8 +132,8 @@ func (l *Lock) Context() context.Context {
 // Unlock stops the renewal, waits for it, and deletes the key on every node
 // where it contains our token. It returns once a majority has replied; the
 // other nodes may delete the key later. It returns ErrNotHeld if a majority did
-// not have our token. If Context was already cancelled with ErrLost, the result
-// includes ErrLost.
+// not have our token. If the lease expired during the work or Context was
+// already cancelled with ErrLost, the result includes ErrLost.
 //
 // Unlock works even if ctx is done. It can take two client timeouts, one for a
 // renewal that hangs and one for its own commands.

@@ -13,9 +13,27 @@ var notHeldContext = func() context.Context {
 	return ctx
 }()
 
+// A checkedContext calls check, which may cancel it, before Err or Done answers.
+// A timer alone is not enough, because it fires late if the process was paused
+// or its processors are busy.
+type checkedContext struct {
+	context.Context
+	check func()
+}
+
+func (c *checkedContext) Err() error {
+	c.check()
+	return c.Context.Err()
+}
+
+func (c *checkedContext) Done() <-chan struct{} {
+	c.check()
+	return c.Context.Done()
+}
+
 // renewal renews one lease until it is stopped or the lease is lost.
 type renewal struct {
-	ctx    context.Context
+	ctx    *checkedContext
 	cancel context.CancelCauseFunc
 	done   chan struct{}
 }
@@ -23,19 +41,27 @@ type renewal struct {
 // validUntil is Redlock's validity time: the lease, counted from before the first command was
 // sent, less one percent and two milliseconds for clocks that run at different speeds.
 func (le *lease) validUntil() time.Time {
-	return le.sent.Add(le.ttl - le.ttl/100 - 2*time.Millisecond)
+	return le.sent.Load().Add(le.ttl - le.ttl/100 - 2*time.Millisecond)
 }
+
+// valid reports whether the lease that the nodes granted is still in effect.
+func (le *lease) valid() bool { return time.Now().Before(le.validUntil()) }
 
 // grant records a lease that was requested at sent, and reports whether it is still valid.
 func (le *lease) grant(sent time.Time) bool {
-	le.sent = sent
-	return time.Now().Before(le.validUntil())
+	le.sent.Store(&sent)
+	return le.valid()
 }
 
 // startRenewal keeps the values of ctx, but not its end, which limited only TryLock.
 func (l *Lock) startRenewal(ctx context.Context, lease *lease) *renewal {
 	r := &renewal{done: make(chan struct{})}
-	r.ctx, r.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
+	ctx, r.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
+	r.ctx = &checkedContext{ctx, func() { // Err and Done call this first
+		if !lease.valid() {
+			r.cancel(ErrLost)
+		}
+	}}
 	go func() {
 		defer close(r.done)
 		l.renewLoop(r, lease)
@@ -44,12 +70,12 @@ func (l *Lock) startRenewal(ctx context.Context, lease *lease) *renewal {
 }
 
 // renewLoop renews the lease every third of its TTL. If a renewal fails and the next would be too
-// late, it retries sooner. The expiry timer does not depend on replies: it cancels Context when
-// the last lease that the nodes granted is over.
+// late, it retries sooner. The expiry timer does not depend on replies: it wakes code that waits on
+// Done when the last lease that the nodes granted is over.
 func (l *Lock) renewLoop(r *renewal, lease *lease) {
 	expiry := time.AfterFunc(time.Until(lease.validUntil()), func() { r.cancel(ErrLost) })
 	defer expiry.Stop()
-	next := time.NewTimer(time.Until(lease.sent.Add(lease.ttl / 3)))
+	next := time.NewTimer(time.Until(lease.sent.Load().Add(lease.ttl / 3)))
 	defer next.Stop()
 	for {
 		select {
@@ -105,6 +131,7 @@ func (l *Lock) extend(ctx context.Context, lease *lease) votes {
 
 // stop ends the renewal, waits for it, and returns ErrLost if the lock was lost before.
 func (r *renewal) stop() error {
+	r.ctx.check() // the lease may have expired unnoticed
 	r.cancel(ErrNotHeld)
 	<-r.done
 	if errors.Is(context.Cause(r.ctx), ErrLost) {
