@@ -67,7 +67,7 @@ func (l *Lock) extend(ctx context.Context, lease *leaseInfo) (bool, error) {
 func (l *Lock) request(
 	ctx context.Context, lease *leaseInfo, subscribed bool,
 ) (retryIn time.Duration, err error) {
-	defer func() { lease.noteReply(retryIn, err) }() // for WithLock
+	defer func() { lease.noteReply(ctx, retryIn, err) }() // for WithLock
 	reply, sent := l.run(ctx, lease.ttl, lockScript, l.lockKeys(),
 		lease.token, lease.ttl.Milliseconds(), subscribed)
 	lease.sent.Store(&sent)

@@ -106,11 +106,16 @@ func (l *Lock) acquireOrWait(ctx context.Context, ttl, wait time.Duration) error
 	return ErrNotAcquired
 }
 
-// noteReply records what a reply revealed about the other holder.
-func (lease *leaseInfo) noteReply(retryIn time.Duration, err error) {
-	if err != nil {
+// noteReply records what a reply revealed about the other holder. An error at
+// the end of the wait reveals nothing, because ctx may have aborted the request.
+// With ContextTimeoutEnabled, that can happen before ctx's timer fires.
+func (lease *leaseInfo) noteReply(ctx context.Context, retryIn time.Duration, err error) {
+	deadline, hasDeadline := ctx.Deadline()
+	expired := hasDeadline && time.Until(deadline) <= 0
+	switch {
+	case err != nil && !expired && ctx.Err() == nil:
 		lease.busyUntil.Store(nil)
-	} else if retryIn > 0 {
+	case err == nil && retryIn > 0:
 		until := time.Now().Add(retryIn)
 		lease.busyUntil.Store(&until)
 	}
