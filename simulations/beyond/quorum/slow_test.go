@@ -158,6 +158,7 @@ func TestRequestAfterTheMajority(t *testing.T) {
 			require.True(t, taken)
 			if unlockFirst {
 				require.NoError(t, a.Unlock(t.Context()))
+				synctest.Wait() // until the release has skipped node 3, where it could otherwise delete a late key
 			}
 			stop.Go()
 			synctest.Wait()
