@@ -157,6 +157,46 @@ func TestStartersAndAnswersFitTheScreen(t *testing.T) {
 	})
 }
 
+// This advice is long. It appears above a rule in exercise 4, and above a timeline in exercise 8.
+func TestAdviceAboutAKeyLeftBehindFitsTheScreen(t *testing.T) {
+	testlevel.Long(t)
+	const forgetsLateSuccess = `
+func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
+	if err := l.wait(ctx, ttl); err != nil {
+		return err
+	}
+	return ctx.Err()
+}`
+	lab := newLab(t)
+	versions := func(e workshop.Exercise) []userlock.Files {
+		if e.Number != 4 && e.Number != 8 {
+			return nil
+		}
+		files, err := e.Solution(lab.Root)
+		require.NoError(t, err)
+		edits := strings.NewReplacer(") Lock(", ") wait(", "_ = l.release(ctx) //", "//")
+		files[e.File()] = []byte(edits.Replace(string(files[e.File()])) + forgetsLateSuccess)
+		return []userlock.Files{files}
+	}
+	together := lab.buildExercises(t.Context(), versions)
+	defer together.Remove()
+	unwrapped := func(text string) string { return strings.Join(strings.Fields(text), "") }
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		for _, e := range workshop.Exercises() {
+			for _, files := range versions(e) {
+				judged, err := e.Run(t.Context(), lab.Root, workshop.Request{Files: files, Together: together})
+				require.NoError(t, err)
+				require.Contains(t, judged.Advice, "ErrBusy")
+				view := lab.viewOf(e, workshop.Request{}, judged, usualWayOn(e))
+				view.lines-- // as in make watch
+				text := lab.resultText(view, false)
+				requireFits(t, text, view.lines)
+				require.Contains(t, unwrapped(text), unwrapped(judged.Advice), "the advice is complete")
+			}
+		}
+	})
+}
+
 func TestExerciseOnLocksShowsNoWrites(t *testing.T) {
 	write := trace.Event{Kind: trace.Accepted, Actor: "A"}
 	run := trace.Trace{write, {Kind: trace.Entered, Actor: "A"}, write, {Kind: trace.Entered, Actor: "B"}}

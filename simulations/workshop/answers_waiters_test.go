@@ -101,22 +101,29 @@ func (l *Lock) push(ctx context.Context, list string) error {
 
 // lateReplies has solutions whose Lock can return before the reply to its last attempt has arrived.
 var lateReplies = []answer{
-	{exercise: 4, name: "an abandoned goroutine", solved: true, breaks: "the contract", rule: releaseAdvice, story: "the key is still there", edits: wrapLock(abandons)},
-	{exercise: 5, name: "an abandoned goroutine", solved: true, breaks: "the rest of the contract", rule: releaseAdvice, edits: wrapLock(abandons)},
-	{exercise: 4, name: "an abandoned goroutine, only for the wait", solved: true, breaks: "the contract", rule: releaseAdvice,
+	{exercise: 4, name: "an abandoned goroutine", solved: true, breaks: "the contract", rule: releaseAdvice, advice: keyLeft,
+		story: "the key is still there", edits: wrapLock(abandons)},
+	{exercise: 5, name: "an abandoned goroutine", solved: true, breaks: "the rest of the contract", rule: releaseAdvice, advice: keyLeft, edits: wrapLock(abandons)},
+	{exercise: 4, name: "an abandoned goroutine, only for the wait", solved: true, breaks: "the contract", rule: releaseAdvice, advice: keyLeft,
 		edits: wrapLock("if taken, err := l.TryLock(ctx, ttl); taken || err != nil {\nreturn err\n}\n" + abandons)},
-	{exercise: 4, name: "an abandoned goroutine that begins with a sleep", solved: true, breaks: "the contract", rule: releaseAdvice,
+	{exercise: 4, name: "an abandoned goroutine that begins with a sleep", solved: true, breaks: "the contract", rule: releaseAdvice, advice: keyLeft,
 		edits: wrapLock(strings.Replace(abandons, "done <-", "time.Sleep(300 * time.Millisecond)\ndone <-", 1))},
-	{exercise: 4, name: "an error instead of a late success", solved: true, breaks: "the contract", rule: releaseAdvice,
+	{exercise: 4, name: "an error instead of a late success", solved: true, breaks: "the contract", rule: releaseAdvice, advice: keyLeft,
 		edits: wrapLock("return errors.Join(l.wait(ctx, ttl), ctx.Err())\n")},
-	{exercise: 8, name: "a late success that is not released", solved: true, breaks: "wait-budget", edits: []edit{{"_ = l.release(ctx) //", "//"}}},
+	{exercise: 8, name: "a late success that is not released", solved: true, breaks: "wait-budget", advice: keyLeft, edits: []edit{{"_ = l.release(ctx) //", "//"}}},
+	{exercise: 8, name: "a late Unlock that returns ErrBusy", solved: true, breaks: "wait-budget", advice: keyLeft,
+		edits: []edit{{"_ = l.release(ctx) //", "_ = l.Unlock(ctx) //"}}},
+	{exercise: 8, name: "a late release with the context of the wait", solved: true, breaks: "wait-budget", advice: keyLeft,
+		edits: []edit{{"_ = l.release(ctx) //", "unlock.Run(ctx, l.client, []string{key(l.name)}, l.token) //"}}},
+	{exercise: 8, name: "a late release with a mistake in its script", solved: true, breaks: "wait-budget", advice: "~= instead.\n\n" + keyLeft,
+		edits: []edit{{"_ = l.release(ctx) //", `l.client.Eval(context.Background(), "return KEYS[1] != 1", nil) //`}}},
 	{exercise: 4, name: "a release that keeps the token", solved: true, breaks: "the contract", rule: releaseAdvice, story: "on the same *Lock",
 		edits: afterLateSuccess("l.release(context.Background(), l.token)")},
 	{exercise: 5, name: "a release that keeps the token", solved: true, breaks: "the rest of the contract", rule: releaseAdvice, story: "on the same *Lock",
 		edits: afterLateSuccess("l.watch.Load().stop()\nl.release(ctx, l.token)")},
-	{exercise: 4, name: "a select with a buffered channel", solved: true, breaks: "the contract", rule: releaseAdvice, advice: "unbuffered",
+	{exercise: 4, name: "a select with a buffered channel", solved: true, breaks: "the contract", rule: releaseAdvice, advice: keyLeft,
 		transcript: "late reply", edits: wrapLock(strings.Replace(releasesLateSuccess, "chan error", "chan error, 1", 1))},
-	{exercise: 8, name: "a select with a buffered channel", solved: true, breaks: "wait-budget", advice: "unbuffered", onlyPrinted: "sent", edits: []edit{
+	{exercise: 8, name: "a select with a buffered channel", solved: true, breaks: "wait-budget", advice: keyLeft, onlyPrinted: "sent", edits: []edit{
 		{"make(chan error)", "make(chan error, 1)"},
 		{"case done <- err:", "case done <- err:\nprintln(\"sent\")"},
 		{"_ = l.release(ctx) //", "println(\"released\")\n_ = l.release(ctx) //"},
@@ -136,6 +143,7 @@ var lateReplies = []answer{
 
 const (
 	releaseAdvice = "wait for the attempt and return its result, or call Unlock if it succeeds"
+	keyLeft       = "Even if your code has a release"
 
 	abandons = `done := make(chan error, 1)
 go func() { done <- l.wait(ctx, ttl) }()

@@ -1,7 +1,7 @@
 // Package workshop defines the exercises, and judges the code that readers write in them. Start with the list
 // in list.go, which adds those of package shopcheck.
 // files.go reads and resets the files of an exercise, run.go judges them with package userlock,
-// declarations.go checks them before they are built, and mistakes.go, timing.go and buffered_select.go find common mistakes.
+// declarations.go checks them before they are built, and mistakes.go and timing.go find common mistakes.
 //
 // Each exercise is a package that only its own test imports, so that the lab works while it does not compile.
 //

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/trace"
@@ -34,6 +35,26 @@ func (e Exercise) slowWaiter(f userlock.Finding) string {
 	}
 	return i18n.Text("The mistake is in Lock, not in the watchdog: a waiter must acquire a free lock in less than half a second. " +
 		"If Lock polls, shorten the pause between its attempts.")
+}
+
+// skippedRelease lists what can prevent a release if a Lock that gave up has left its key behind, or returns "".
+func skippedRelease(f userlock.Finding) string {
+	if f.Cause != cause.LeftBehind && (f.Run == nil || !gaveUpWithKey(f.Run.Trace)) {
+		return ""
+	}
+	return i18n.Text("Even if your code has a release for this case, it may not happen. " +
+		"A buffered channel with room accepts the result even after Lock has returned, so a select may skip the release. " +
+		"Unlock returns ErrBusy while the attempt is still running, and go-redis sends nothing with a context that is done.")
+}
+
+// gaveUpWithKey reports whether the run ends with an unreleased key of a process whose Lock gave up. The conflict alone
+// doesn't show that, because a faulty Unlock, a late renewal or a lost reply can also leave a key behind.
+func gaveUpWithKey(run trace.Trace) bool {
+	end := lastIndex(run, func(e trace.Event) bool { return e.Conflict.Kind == trace.NotReleased })
+	result := lastIndex(run[:end+1], func(e trace.Event) bool {
+		return e.Actor == run[end].Conflict.Process && (e.Kind == trace.Entered || e.Kind == trace.Failed && e.Call == "Lock")
+	})
+	return result >= 0 && run[result].Kind == trace.Failed && run[result].Error != trace.NoReply
 }
 
 // renewsForMilliseconds reports whether a command has cut the lease to a thousandth of the TTL, as PEXPIRE does when it

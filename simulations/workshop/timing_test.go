@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -166,4 +167,35 @@ func TestLateEntryShowsALateReply(t *testing.T) {
 		"a second command": func(r trace.Trace) { r[1].Kind = trace.Carried },
 		"a renewed lease":  func(r trace.Trace) { r[1].Kind, r[1].Ends, r[2].At = trace.Carried, 10800*ms, 10800*ms },
 	})
+}
+
+func TestSkippedReleaseNeedsALockThatGaveUp(t *testing.T) {
+	failed := func(process, call, err string) trace.Event {
+		return trace.Event{Kind: trace.Failed, Actor: process, Call: call, Error: err}
+	}
+	advises := func(kind trace.ConflictKind, run ...trace.Event) bool {
+		run = append(run, trace.Event{Actor: "C", Conflict: trace.Conflict{Kind: kind, Process: "A"}})
+		return skippedRelease(userlock.Finding{Run: &verdict.Report{Trace: run}}) != ""
+	}
+	gaveUp, entered := failed("A", "Lock", trace.GaveUp), trace.Event{Kind: trace.Entered, Actor: "A"}
+	for _, kind := range trace.ConflictKinds() {
+		require.Equal(t, kind == trace.NotReleased, advises(kind, gaveUp), kind)
+	}
+	for name, c := range map[string]struct {
+		run     trace.Trace
+		advised bool
+	}{
+		"an error of its own":               {trace.Trace{failed("A", "Lock", "timeout")}, true},
+		"an earlier acquisition":            {trace.Trace{entered, gaveUp}, true},
+		"an Unlock after giving up":         {trace.Trace{gaveUp, failed("A", "Unlock", "not held")}, true},
+		"an Unlock that doesn't release":    {trace.Trace{entered, failed("A", "Unlock", trace.GaveUp)}, false},
+		"an acquisition after giving up":    {trace.Trace{gaveUp, entered}, false},
+		"another process that has given up": {trace.Trace{entered, failed("B", "Lock", trace.GaveUp)}, false},
+		"a TryLock that fails":              {trace.Trace{failed("A", "TryLock", trace.GaveUp)}, false},
+		"a lost reply":                      {trace.Trace{failed("A", "Lock", trace.NoReply)}, false},
+	} {
+		require.Equal(t, c.advised, advises(trace.NotReleased, c.run...), name)
+	}
+	require.NotEmpty(t, skippedRelease(userlock.Finding{Cause: cause.LeftBehind}))
+	require.Empty(t, skippedRelease(userlock.Finding{Verdict: verdict.Broken, Cause: cause.StillHeld}))
 }
