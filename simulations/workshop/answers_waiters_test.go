@@ -143,7 +143,7 @@ var lateReplies = []answer{
 
 const (
 	releaseAdvice = "wait for the attempt and return its result, or call Unlock if it succeeds"
-	keyLeft       = "Even if your code has a release"
+	keyLeft       = "Lock gave up but left its key behind"
 
 	abandons = `done := make(chan error, 1)
 go func() { done <- l.wait(ctx, ttl) }()

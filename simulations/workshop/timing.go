@@ -42,9 +42,9 @@ func skippedRelease(f userlock.Finding) string {
 	if f.Cause != cause.LeftBehind && (f.Run == nil || !gaveUpWithKey(f.Run.Trace)) {
 		return ""
 	}
-	return i18n.Text("Even if your code has a release for this case, it may not happen. " +
-		"A buffered channel with room accepts the result even after Lock has returned, so a select may skip the release. " +
-		"Unlock returns ErrBusy while the attempt is still running, and go-redis sends nothing with a context that is done.")
+	return i18n.Text("Lock gave up but left its key behind. If you do have a release, it may not happen. " +
+		"A buffered channel with room accepts the result even if Lock has returned, so a select may skip the release. " +
+		"Unlock returns ErrBusy while the attempt is running, and go-redis sends nothing with a context that is done.")
 }
 
 // gaveUpWithKey reports whether the run ends with an unreleased key of a process whose Lock gave up. The conflict alone
