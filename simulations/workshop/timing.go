@@ -42,7 +42,7 @@ func skippedRelease(f userlock.Finding) string {
 	if f.Cause != cause.LeftBehind && (f.Run == nil || !gaveUpWithKey(f.Run.Trace)) {
 		return ""
 	}
-	return i18n.Text("Lock gave up but left its key behind. If you do have a release, it may not happen. " +
+	return i18n.Text("Lock gave up but left its key behind. If you wrote a release, look for these pitfalls. " +
 		"A buffered channel with room accepts the result even if Lock has returned, so a select may skip the release. " +
 		"Unlock returns ErrBusy while the attempt is running, and go-redis sends nothing with a context that is done.")
 }
