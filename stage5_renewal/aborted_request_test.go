@@ -93,7 +93,7 @@ func TestRequestThatTimesOutBeforeTheDeadlineIsAFailure(t *testing.T) {
 // Cancelling a context aborts a request that is waiting for a pooled connection.
 // The request and WithLock notice it in random order.
 func TestRequestAbortedByTheCallerIsNoFailure(t *testing.T) {
-	for range 20 {
+	for range 100 {
 		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 			ctx, cancel := context.WithCancel(t.Context())
 			time.AfterFunc(ttl, cancel)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
@@ -44,7 +45,11 @@ func runFrozenHolder() {
 	client := redis.NewClient(&redis.Options{Addr: os.Getenv("REALREDIS_ADDR")})
 	_ = renewal.WithLock(context.Background(), client, "frozen", lease, limit, func(ctx context.Context) error {
 		client.Set(ctx, "working", 1, 0)
+		began := time.Now()
 		_ = syscall.Kill(os.Getpid(), syscall.SIGSTOP)
+		// Kill can return before the process stops. A sleep would let the timers fire first, so this loop spins.
+		for time.Since(began) < lease {
+		}
 		fmt.Println(ctx.Err(), context.Cause(ctx))
 		return nil
 	})
