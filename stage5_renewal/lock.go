@@ -197,8 +197,8 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 // cause ErrNotHeld. If the lock is not held, Context returns a cancelled
 // context.
 //
-// Its Err and Done read the clock, so they never wait for a late timer. A
-// child context or a Done channel from before the expiry may have to.
+// Err and Done read the clock, but a child context or Done channel that
+// was obtained before the lease expired may have to wait for a late timer.
 func (l *Lock) Context() context.Context {
 	if w := l.watchdog.Load(); w != nil {
 		return w.ctx

@@ -38,7 +38,7 @@
 // check which error Lock returns, a call of Lock on a *Lock that is held or busy, or a second key that expires. It never lets
 // SUBSCRIBE hang. Exercises 4, 5 and 8 give a Lock that has given up one second to clean up, and miss a refused attempt in that time.
 // Exercise 8 also accepts a goroutine that checks ctx.Err and then sends its result on a buffered channel, although the key
-// stays behind if the context is cancelled between the check and Lock's select.
+// stays behind if the context is cancelled between the check and Lock's select. A select with an unbuffered channel is safe.
 //
 // None of exercises 9 to 13 tries a database error or a cancelled request.
 //

@@ -44,7 +44,7 @@ func skippedRelease(f userlock.Finding) string {
 	}
 	return i18n.Text("Lock gave up but left its key behind. If you wrote a release, look for these pitfalls. " +
 		"A buffered channel with room accepts the result even if Lock has returned, so a select may skip the release. " +
-		"Unlock returns ErrBusy while the attempt is running, and go-redis sends nothing with a context that is done.")
+		"Unlock returns ErrBusy while the attempt is running. go-redis sends nothing with a context that is done.")
 }
 
 // gaveUpWithKey reports whether the run ends with an unreleased key of a process whose Lock gave up. The conflict alone

@@ -27,9 +27,9 @@ var ErrLost = errors.New("lock: lost, the lease could not be kept")
 // Lock is the lock at lock:{name} on a majority of the nodes. One *Lock is one holder: a call
 // that starts while another call on it is running returns ErrBusy and sends nothing.
 //
-// A holder must NOT assume that it is alone after a pause that follows its check of Context,
-// after its clock stopped while the computer slept, after a node restarted without its keys
-// within one TTL, or after a node's clock jumped. Only the data store can reject a late write.
+// A holder must NOT assume that it is alone if it is paused between checking Context and writing,
+// if its clock stops while the computer sleeps, if a node restarts without its keys
+// within one TTL, or if a node's clock jumps. Only the data store can reject a late write.
 // Redlock needs clocks that run at the same speed, and nodes that stay down for one TTL after a crash.
 // It has no fencing token (Kleppmann, "How to do distributed locking", 2016).
 //
@@ -120,8 +120,8 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // it with cause ErrNotHeld. If the lock is not held, Context returns a
 // cancelled context.
 //
-// Its Err and Done read the clock, so they never wait for a late timer. A
-// child context or a Done channel from before the expiry may have to.
+// Err and Done read the clock, but a child context or Done channel that
+// was obtained before the lease expired may have to wait for a late timer.
 func (l *Lock) Context() context.Context {
 	if renew := l.renew.Load(); renew != nil {
 		return renew.ctx
