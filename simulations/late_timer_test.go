@@ -2,6 +2,8 @@ package simulations_test
 
 import (
 	"context"
+	"fmt"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -124,6 +126,71 @@ func TestContextReadsTheClock(t *testing.T) {
 				require.ErrorIs(t, err, h.errLost)
 			})
 		}
+	}
+}
+
+// nest calls work inside depth calls of WithLock, whose leases outlast longLease.
+func nest(ctx context.Context, client redis.UniversalClient, depth int, work func(context.Context) error) error {
+	if depth == 0 {
+		return work(ctx)
+	}
+	return renewal.WithLock(ctx, client, fmt.Sprint("inner", depth), 2*longLease, 0, func(ctx context.Context) error {
+		return nest(ctx, client, depth-1, work)
+	})
+}
+
+func TestNestedWithLockReadsTheOuterLease(t *testing.T) {
+	for _, h := range holders {
+		for how, check := range lossChecks {
+			for _, depth := range []int{1, 3} {
+				t.Run(fmt.Sprintf("%s/%s/depth %d", h.name, how, depth), func(t *testing.T) {
+					work := func(ctx context.Context) error {
+						ctx.Done() // a channel that is made in a bubble can't be used outside
+						withClockAhead(t, longLease*98/100, func(t *testing.T) { require.NoError(t, check(ctx)) })
+						withClockAhead(t, longLease*99/100, func(t *testing.T) { require.Same(t, h.errLost, check(ctx)) })
+						return nil
+					}
+					client := connectInRealTime(t)
+					err := h.hold(t, t.Context(), client, longLease, func(ctx context.Context) {
+						require.NoError(t, nest(ctx, client, depth, work), "the inner locks were not lost")
+					})
+					require.ErrorIs(t, err, h.errLost)
+				})
+			}
+		}
+	}
+}
+
+// An expiringContext lets a test stop at the moment when a context already
+// reports that its deadline has passed, but hasn't cancelled its children yet.
+type expiringContext struct {
+	context.Context
+	expired atomic.Bool
+}
+
+func (c *expiringContext) Err() error {
+	if c.expired.Load() {
+		return context.DeadlineExceeded
+	}
+	return c.Context.Err()
+}
+
+func TestWithLockKeepsTheCallersDeadline(t *testing.T) {
+	for _, depth := range []int{1, 2, 3} {
+		t.Run(fmt.Sprint("depth ", depth), func(t *testing.T) {
+			embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+				ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+				defer cancel()
+				caller := &expiringContext{Context: ctx}
+				err := nest(caller, connect(), depth, func(ctx context.Context) error {
+					caller.expired.Store(true)
+					<-ctx.Done()
+					require.Equal(t, context.DeadlineExceeded, context.Cause(ctx))
+					return ctx.Err()
+				})
+				require.Equal(t, context.DeadlineExceeded, err)
+			})
+		})
 	}
 }
 

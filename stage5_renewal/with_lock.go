@@ -51,17 +51,22 @@ func WithLock(
 	return work(workCtx)
 }
 
-// cancelOnLoss returns a child of ctx that is also cancelled with held, and with
-// the same cause. Its Err and Done ask held first, so they read the clock too.
-func cancelOnLoss(ctx, held context.Context) (context.Context, context.CancelCauseFunc) {
-	ctx, cancel := context.WithCancelCause(ctx)
+// cancelOnLoss returns a child of parent that is also cancelled with held, and
+// with the same cause. Its Err and Done ask both of them first, so they read
+// the clock too.
+func cancelOnLoss(parent, held context.Context) (context.Context, context.CancelCauseFunc) {
+	ctx, cancel := context.WithCancelCause(parent)
 	forwardLoss := func() {
 		if held.Err() != nil {
 			cancel(context.Cause(held))
 		}
 	}
 	context.AfterFunc(held, forwardLoss) // for code that is already waiting
-	return &checkedContext{ctx, forwardLoss}, cancel
+	check := func() {
+		_ = parent.Err() // cancels ctx if an outer lock's lease has expired
+		forwardLoss()
+	}
+	return &checkedContext{ctx, check}, cancel
 }
 
 // acquireWithin tries to acquire the lock within wait and returns nil if it
