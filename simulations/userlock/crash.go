@@ -7,6 +7,7 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
+	"redislocklab/simulations/stacktrace"
 )
 
 // exit explains why a child process has ended before it has finished: by a crash of the lock, or for a reason.
@@ -127,7 +128,11 @@ func (p *executable) explainEnding(ending parent.Ending) exit {
 
 // explainFatal finds the lock in the stacks. An ending without a kind has the fatal line of the Go runtime as its reason.
 func (p *executable) explainFatal(ending parent.Ending) exit {
-	all := p.findPositions(ending.Stacks)
+	goroutines := stacktrace.Parse(ending.Stacks)
+	if ending.Kind == parent.Stuck {
+		restoreGCHelpers(goroutines)
+	}
+	all := p.findPositions(goroutines)
 	switch {
 	case len(all) == 0 && subscription.MatchString(ending.Stacks):
 		return exit{cause: cause.OpenSubscription}

@@ -23,8 +23,8 @@ type position struct {
 
 // findPositions returns the goroutines in the lock's files. The one that most likely explains a crash comes first: one that
 // runs, then one that waits for a mutex, then one of the latest run.
-func (p *executable) findPositions(dump string) (all []position) {
-	for _, g := range stacktrace.Parse(dump) {
+func (p *executable) findPositions(goroutines []stacktrace.Goroutine) (all []position) {
+	for _, g := range goroutines {
 		state, _, _ := strings.Cut(g.State, "(") // without "(durable)"
 		at := position{state: strings.TrimSpace(state), sends: strings.Contains(g.Text, "\n"+frames.ClientLibrary)}
 		at.bubble, _ = strconv.Atoi(g.Bubble)
@@ -43,6 +43,22 @@ func (p *executable) findPositions(dump string) (all []position) {
 		return cmp.Or(cmp.Compare(a.priority(), b.priority()), cmp.Compare(b.bubble, a.bubble))
 	})
 	return all
+}
+
+// restoreGCHelpers marks the goroutines that may be helping the garbage collector as runnable in the latest run. The runtime
+// takes such a goroutine out of its bubble and may make it wait, so explainHang would otherwise overlook it or its run.
+func restoreGCHelpers(goroutines []stacktrace.Goroutine) {
+	latest := 0
+	for _, g := range goroutines {
+		bubble, _ := strconv.Atoi(g.Bubble)
+		latest = max(latest, bubble)
+	}
+	for i, g := range goroutines {
+		mayBeHelping := g.State == "runnable" || g.State == "semacquire" || strings.HasPrefix(g.State, "GC assist")
+		if g.Bubble == "" && mayBeHelping {
+			goroutines[i].State, goroutines[i].Bubble = "runnable", strconv.Itoa(latest)
+		}
+	}
 }
 
 // priority orders goroutines; 0 is the most likely cause of a crash.

@@ -2,17 +2,23 @@ package userlock
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/parent"
 )
 
 // stack returns a goroutine as the runtime prints it. The calls are methods of the lock, the innermost first, or "client".
+// Bubble 0 means that it is in none.
 func stack(bubble int, state string, calls ...string) string {
-	text := fmt.Sprintf("goroutine 7 [%s, synctest bubble %d]:\n", state, bubble)
+	if bubble != 0 {
+		state += fmt.Sprint(", synctest bubble ", bubble)
+	}
+	text := "goroutine 7 [" + state + "]:\n"
 	for _, call := range calls {
 		if call == "client" {
 			text += "github.com/redis/go-redis/v9.(*Client).Process()\n\tredis/redis.go:1 +0x1\n"
@@ -53,6 +59,43 @@ func TestHangIsExplainedAtAnyMoment(t *testing.T) {
 				require.Equal(t, place+c.at, e.at, name)
 				require.Equal(t, c.watchdog, strings.TrimPrefix(e.watchdog, place), name)
 			}
+		}
+	}
+}
+
+// While a goroutine helps the garbage collector, a dump shows it without its bubble, and sometimes as waiting.
+func TestHangIsExplainedDuringGarbageCollection(t *testing.T) {
+	const blocked, start, place = "select (durable)", "startWatchdog.func1", "lock/lock.go:1, in "
+	bystanders := []string{
+		stack(9, blocked, "oldStop", "Unlock"), // left over from an earlier run
+		stack(9, blocked, "client", "old", start),
+		stack(0, "select", "client", "janitor"), // never was in a bubble
+		stack(10, "synctest.Run (durable)"),     // the judge, in the current run
+	}
+	for name, c := range map[string]struct {
+		loop         []string // the calls of the goroutine that helps
+		other        string
+		at, watchdog string
+	}{
+		"Unlock waits":           {[]string{"renew", start}, stack(10, blocked, "stop", "Unlock"), "stop", "renew"},
+		"Unlock needs the mutex": {[]string{"renew", start}, stack(10, "sync.Mutex.Lock", "stop", "Unlock"), "stop", "renew"},
+		"the watchdog is alone":  {[]string{"renew", start}, "", "renew", ""},
+		"stop loops":             {[]string{"stop", "Unlock"}, stack(10, blocked, "renew", start), "stop", ""},
+		"Lock loops":             {[]string{"TryLock", "Lock"}, stack(10, blocked, "renew", start), "Lock", ""},
+	} {
+		for _, state := range []string{"runnable", "semacquire", "GC assist marking", "GC assist wait"} {
+			t.Run(name+"/"+state, func(t *testing.T) {
+				p := new(executable)
+				p.Homes = []string{"lock"}
+				dump := append([]string{stack(0, state, c.loop...), c.other}, bystanders...)
+				for range 2 {
+					e := p.explainFatal(parent.Ending{Kind: parent.Stuck, Stacks: strings.Join(dump, "\n")})
+					require.Equal(t, cause.Stuck, e.cause)
+					require.Equal(t, place+c.at, e.at)
+					require.Equal(t, c.watchdog, strings.TrimPrefix(e.watchdog, place))
+					slices.Reverse(dump)
+				}
+			})
 		}
 	}
 }

@@ -96,7 +96,8 @@ func checkAnswers(t *testing.T, all []answer) {
 		t.Run(fmt.Sprintf("exercise %d/%s", a.exercise, a.name), func(t *testing.T) {
 			t.Parallel()
 			requests[i].Together = together
-			judged := a.run(t, requests[i])
+			judged, err := All()[a.exercise-1].Run(t.Context(), root, requests[i])
+			require.NoError(t, err)
 
 			require.Contains(t, judged.Compiler, a.compiler)
 			require.Equal(t, a.compiler == "", judged.Compiler == "", judged.Compiler)
@@ -133,20 +134,6 @@ func checkAnswers(t *testing.T, all []answer) {
 				require.NotContains(t, last.Story, "Error Trace")
 			}
 		})
-	}
-}
-
-// run judges the answer, and tries again if a hang gets an unexpected explanation. That is based on a single stack dump,
-// which now and then catches a goroutine helping the garbage collector, and then doesn't show which bubble it belongs to.
-func (a answer) run(t *testing.T, request Request) userlock.Judged {
-	const attempts = 4
-	for attempt := 1; ; attempt++ {
-		judged, err := All()[a.exercise-1].Run(t.Context(), root, request)
-		require.NoError(t, err)
-		if attempt == attempts || regexp.MustCompile(a.crashPattern).MatchString(judged.Crash) {
-			return judged
-		}
-		require.Contains(t, judged.Crash, a.crash, "only the explanation may vary")
 	}
 }
 
