@@ -186,7 +186,7 @@ var table = []Command{
 	}, {
 		Group: tests, Target: "check",
 		Examples: []Example{{
-			Help: i18n.Mark("run all tests and checks: minutes"),
+			Help: i18n.Mark("check everything: over an hour"),
 			WithoutMake: i18n.Mark("(not on Windows) the tests: `go test -tags long -p 1 -timeout 40m ./...`, also in " +
 				"`simulations/peers` and `simulations/shop/postgres`; `.ci/maintainers.mk` has the commands of the checks"),
 		}},
