@@ -2,7 +2,7 @@
 # says which tests to run.
 .PHONY: peers bench bench-explore room test-redis soak check check-lab check-code check-api update-api check-systems
 .PHONY: check-new-client check-docs check-race check-tests check-peers check-peers-code check-peers-tests
-.PHONY: check-postgres check-postgres-code check-postgres-tests
+.PHONY: check-postgres check-postgres-code check-postgres-tests check-course-tests check-judge-tests check-simulator-tests
 
 bench-explore room test-redis soak: has-go
 
@@ -52,10 +52,22 @@ long-test = go test -tags long -vet=off -timeout 40m
 # The long tests of these packages run in real time, so each has the processor to itself.
 real-time-packages := $(addprefix redislocklab/simulations/,articles beyond external userlock)
 
-check-tests:
-	$(long-test) $(call setting-of,SLOW_FLAGS,slow_flags) -p 1 $(filter $(real-time-packages),$(PACKAGES))
-	@echo '$(long-test) for the other packages'
-	@$(long-test) $(call setting-of,SLOW_FLAGS,slow_flags) $(filter-out $(real-time-packages) %/realredis,$(PACKAGES))
+# .ci/run divides check-tests into three parts. The simulator's part takes every package that the other two don't list.
+course-part := $(addprefix redislocklab/simulations/,lab report workshop)
+judge-part := $(addprefix redislocklab/simulations/,external foreign foreign/% locktest userlock)
+
+check-tests:           selected-packages = $(PACKAGES)
+check-course-tests:    selected-packages = $(filter $(course-part),$(PACKAGES))
+check-judge-tests:     selected-packages = $(filter $(judge-part),$(PACKAGES))
+check-simulator-tests: selected-packages = $(filter-out $(course-part) $(judge-part),$(PACKAGES))
+
+serial-packages = $(filter $(real-time-packages),$(selected-packages))
+parallel-packages = $(filter-out $(real-time-packages) redislocklab/simulations/realredis,$(selected-packages))
+
+check-tests check-course-tests check-judge-tests check-simulator-tests:
+	$(if $(serial-packages),$(long-test) $(call setting-of,SLOW_FLAGS,slow_flags) -p 1 $(serial-packages))
+	@echo '$(long-test) for $(words $(parallel-packages)) packages in parallel'
+	@$(long-test) $(call setting-of,SLOW_FLAGS,slow_flags) $(parallel-packages)
 
 test-redis:
 	@$(has-redis) || $(no-redis)
@@ -80,7 +92,7 @@ check-postgres-tests:
 
 # Checks
 #
-# make check needs a network the first time. Each part also runs alone:
+# make check needs a network the first time. Each of its targets also runs alone:
 #
 #   check-api         compares the exported API with the last release; .ci/check-api has the details
 #   check-systems     runs go vet for Windows and macOS, on all three modules and their tests

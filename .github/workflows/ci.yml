@@ -3,7 +3,11 @@ on: [push, pull_request]
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [main, course, judge, simulator, integrations, compatibility]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -11,7 +15,7 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
         env:
           REQUIRE_HISTORY: 1
   windows:

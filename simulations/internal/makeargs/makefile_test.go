@@ -146,6 +146,23 @@ func TestVariablesOfTargetsThatRunOtherPrograms(t *testing.T) {
 	require.Contains(t, typeLine(t, "make -n check-tests SLOW_FLAGS=-v PACKAGES=x").output, " -v x")
 }
 
+// CI's parts together must run the same packages as check-tests, including one that no list names.
+func TestEveryPackageIsInOnePart(t *testing.T) {
+	tested := func(goals string) (packages []string) {
+		got := typeLine(t, "make -n "+goals, "PACKAGES := $(PACKAGES) redislocklab/new\n")
+		require.False(t, got.failed, got.messages)
+		for word := range strings.FieldsSeq(got.output) {
+			if strings.HasPrefix(word, "redislocklab/") {
+				packages = append(packages, word)
+			}
+		}
+		return packages
+	}
+	inParts := tested("check-course-tests check-judge-tests check-simulator-tests")
+	require.Subset(t, inParts, []string{"redislocklab/new", "redislocklab/simulations/userlock"})
+	require.ElementsMatch(t, tested("check-tests"), inParts)
+}
+
 func TestHelpNeedsNoBuild(t *testing.T) {
 	for line, want := range map[string]string{
 		"make": "Lessons", "make help-more": "Lessons +make diff", "LAB_LANG=zh make help-more": "课程 +make diff", "LAB_LANG=zh make help LAB_LANG=en": "Lessons",
