@@ -4,7 +4,11 @@
 // The watchdog is renewLoop in renew.go. It calls extend every third of the TTL
 // and cancels Context before the lease can expire. Waiting works as in stage 4.
 //
-// To use the lock, call WithLock.
+// To use the lock, call WithLock. Just before a write, call Err on the context
+// that WithLock gave you. A context that you derived from it earlier, with
+// WithTimeout, errgroup or BeginTx, can learn of a loss later, and so can a
+// nested WithLock that is given such a context. The process can still be paused
+// after the check, so only the data store can reject a late write.
 //
 // # How long WithLock can take
 //
