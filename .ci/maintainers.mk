@@ -104,6 +104,8 @@ check-postgres-tests:
 #   test-redis        runs the long level of realredis: the races and rules on real servers
 #   check-peers       runs the checks and tests of the module simulations/peers
 #   check-postgres    runs the checks and tests of the module simulations/shop/postgres
+#
+# CI doesn't call make check, so add a new target to one of the parts in .ci/run too.
 
 check: has-go check-api check-systems check-new-client check-lab test-redis check-peers check-postgres
 check-lab: check-code check-docs check-race check-tests
