@@ -146,21 +146,24 @@ func TestVariablesOfTargetsThatRunOtherPrograms(t *testing.T) {
 	require.Contains(t, typeLine(t, "make -n check-tests SLOW_FLAGS=-v PACKAGES=x").output, " -v x")
 }
 
-// CI's parts together must run the same packages as check-tests, including one that no list names.
+// CI's parts divide the packages of check-tests, including one that no list names. test-redis runs realredis.
 func TestEveryPackageIsInOnePart(t *testing.T) {
-	tested := func(goals string) (packages []string) {
-		got := typeLine(t, "make -n "+goals, "PACKAGES := $(PACKAGES) redislocklab/new\n")
-		require.False(t, got.failed, got.messages)
-		for word := range strings.FieldsSeq(got.output) {
-			if strings.HasPrefix(word, "redislocklab/") {
-				packages = append(packages, word)
+	const prefix = "redislocklab/simulations/"
+	const packages = "PACKAGES := $(addprefix " + prefix + ",beyond foreign/standin lab new realredis userlock)\n"
+	for goal, want := range map[string][]string{
+		"check-tests":           {"beyond", "foreign/standin", "lab", "new", "userlock"},
+		"check-course-tests":    {"lab"},
+		"check-judge-tests":     {"foreign/standin", "userlock"},
+		"check-simulator-tests": {"beyond", "new"},
+	} {
+		var tested []string
+		for word := range strings.FieldsSeq(typeLine(t, "make -n "+goal, packages).output) {
+			if name, isPackage := strings.CutPrefix(word, prefix); isPackage {
+				tested = append(tested, name)
 			}
 		}
-		return packages
+		require.ElementsMatch(t, want, tested, goal)
 	}
-	inParts := tested("check-course-tests check-judge-tests check-simulator-tests")
-	require.Subset(t, inParts, []string{"redislocklab/new", "redislocklab/simulations/userlock"})
-	require.ElementsMatch(t, tested("check-tests"), inParts)
 }
 
 func TestHelpNeedsNoBuild(t *testing.T) {
