@@ -6,9 +6,10 @@
 //
 // To use the lock, call WithLock. Just before a write, call Err on the context
 // that WithLock gave you. A context that you derived from it earlier, with
-// WithTimeout, errgroup or BeginTx, can learn of a loss later, and so can a
-// nested WithLock that is given such a context. The process can still be paused
-// after the check, so only the data store can reject a late write.
+// WithTimeout, errgroup or BeginTx, may notice a lost lock too late. For the
+// same reason, pass WithLock's context unchanged to a nested WithLock. The
+// process can still be paused after the check, so only the data store can
+// reject a late write.
 //
 // # How long WithLock can take
 //

@@ -52,7 +52,7 @@ func WithLock(
 }
 
 // cancelOnLoss returns a child of parent that is also cancelled with held, and
-// with the same cause. Its Err and Done ask both of them first, so they read
+// with the same cause. Its Err and Done ask parent and held first, so they read
 // the clock too.
 func cancelOnLoss(parent, held context.Context) (context.Context, context.CancelCauseFunc) {
 	ctx, cancel := context.WithCancelCause(parent)

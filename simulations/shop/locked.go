@@ -39,7 +39,7 @@ func SellWithLock(ctx context.Context, client *redis.Client, db DB, order Order)
 }
 
 // SellWithWatchdog uses the lock of stage 5. It is correct while the
-// watchdog keeps the lease, and the commit gets a reply. AfterFunc can
+// watchdog keeps the lease, and the commit gets a reply. But AfterFunc can
 // report a loss late, so use renewal.WithLock instead of copying this code.
 func SellWithWatchdog(
 	ctx context.Context, client *redis.Client, db DB, order Order,

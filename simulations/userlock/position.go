@@ -45,8 +45,9 @@ func (p *executable) findPositions(goroutines []stacktrace.Goroutine) (all []pos
 	return all
 }
 
-// restoreGCHelpers marks the goroutines that may be helping the garbage collector as runnable in the latest run. The runtime
-// takes such a goroutine out of its bubble and may make it wait, so explainHang would otherwise overlook it or its run.
+// restoreGCHelpers puts goroutines that may be helping the garbage collector back into the latest run and marks them runnable.
+// The runtime takes such a goroutine out of its bubble and may make it wait, so explainHang would overlook it or its run.
+// A dump doesn't distinguish it from a busy goroutine that never was in a bubble.
 func restoreGCHelpers(goroutines []stacktrace.Goroutine) {
 	latest := 0
 	for _, g := range goroutines {
