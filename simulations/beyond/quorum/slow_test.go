@@ -31,6 +31,7 @@ func TestTryLockWaitsForRunningRelease(t *testing.T) {
 		a.take()
 		stop := a.wires[2].Hold()
 		require.NoError(t, a.Unlock(t.Context()))
+		synctest.Wait() // until node 3's release is running, because TryLock could otherwise overtake it
 		a.wires[0].Cut()
 		time.AfterFunc(ttl/20, stop.Go)
 		a.take()
