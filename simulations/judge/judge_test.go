@@ -201,3 +201,47 @@ func TestLockIsAcquiredAtTheEndOfTheLease(t *testing.T) {
 		})
 	}
 }
+
+// An attempt can fail after Redis has granted the lock. Its caller never relied on that lease.
+func TestOnlyAHolderMustBeToldOfALoss(t *testing.T) {
+	for name, test := range map[string]struct {
+		earlierUse, succeeds bool
+	}{
+		"the first attempt fails":    {},
+		"the first attempt succeeds": {succeeds: true},
+		"a later attempt fails":      {earlierUse: true},
+		"a later attempt succeeds":   {earlierUse: true, succeeds: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			redis, a := &singleKey{}, &judge.Holder{Name: "A"}
+			j := newJudge(redis, a)
+			j.Require(judge.Told)
+			execute := func(after string) {
+				redis.value = after
+				j.Executed(a, trace.Event{Kind: trace.Carried})
+			}
+			if test.earlierUse {
+				execute("earlier token")
+				j.Acquired(a)
+				a.Inside = false // it has called Unlock
+				execute("")
+				j.Unlocked(a)
+			}
+			j.BeginAcquire(a)
+			execute("token")
+			redis.value = ""
+			j.Observe(nil) // the lease expires before the attempt returns
+			if test.succeeds {
+				j.Acquired(a)
+				a.Inside = false
+			}
+			require.Nil(t, j.Broken())
+
+			j.Unlocked(a)
+			require.Equal(t, test.succeeds, j.Broken() != nil, j.Broken())
+			if test.succeeds {
+				require.Equal(t, trace.LossNotReported, j.Trace()[len(j.Trace())-1].Conflict.Kind)
+			}
+		})
+	}
+}
