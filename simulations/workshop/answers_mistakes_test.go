@@ -151,11 +151,19 @@ var mistaken = []answer{
 		{"return l.client.Del(", "if n, err := l.client.Exists(ctx, key(l.name)).Result(); n == 0 { return 0, err }\nreturn l.client.Del("},
 	}},
 	{
-		exercise: 3, name: "a forgotten return 0", breaks: "the contract", advice: "End the script with return 0",
+		exercise: 3, name: "a forgotten return 0", breaks: "the contract", advice: "return 0 on the others",
 		story: `Unlock after the end of the lease: expected ErrNotHeld, got the error "redis: nil"`,
 		edits: []edit{
 			{"// TODO: one script instead of GET, compare, DEL.", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()"},
 			{"end return 0", "end"},
+		},
+	},
+	{
+		exercise: 3, name: "a forgotten return before DEL", breaks: "the contract", advice: "including the one that runs the command",
+		story: "redis: nil",
+		edits: []edit{
+			{"// TODO: one script instead of GET, compare, DEL.", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()"},
+			{"return redis.call('DEL', KEYS[1]) end return 0", "redis.call('DEL', KEYS[1]) else return 0 end"},
 		},
 	},
 	{exercise: 2, name: "DEL's result is dropped", breaks: "the contract", advice: "the release's return value", edits: []edit{

@@ -65,7 +65,9 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 			"Each successful renewal must move the timer that cancels Context, counting from when that renewal was sent. " +
 			"If your code already does that, look at how it reads the renewal's reply.")
 	case f.Cause == cause.ScriptReturnsNil:
-		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. End the script with return 0.")
+		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. " +
+			"Every path through the script must return a number, including the one that runs the command: " +
+			"write return redis.call(...) there, and return 0 on the others.")
 	case f.Cause == cause.ReturnsNil:
 		return i18n.Text("go-redis reports a nil reply as the error redis.Nil. Check for it with errors.Is(err, redis.Nil).")
 	case f.Verdict != verdict.Broken:
