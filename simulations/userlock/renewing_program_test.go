@@ -114,10 +114,7 @@ func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
 		"the client's defaults": {"LEASE=3s", "waits for the reply", verdict.Broken},
 	} {
 		t.Run(name, func(t *testing.T) {
-			for setting := range strings.FieldsSeq("OFFERS=lost " + test.settings) {
-				variable, value, _ := strings.Cut(setting, "=")
-				t.Setenv(variable, value)
-			}
+			setVariables(t, "OFFERS=lost "+test.settings)
 			lock := programWith(t, renewingPrefix+test.bug)
 			lock.Race = races.RenewalHangs.Name
 			c := concludeLock(t, lock)
@@ -127,6 +124,20 @@ func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
 			found.Run.Require(t, test.want, judge.Told)
 		})
 	}
+}
+
+// setVariables puts settings such as "LEASE=2s OFFERS=lost" into the environment.
+func setVariables(t *testing.T, settings string) {
+	for setting := range strings.FieldsSeq(settings) {
+		variable, value, _ := strings.Cut(setting, "=")
+		t.Setenv(variable, value)
+	}
+}
+
+// durationFrom returns 0 if the variable is not set.
+func durationFrom(variable string) time.Duration {
+	d, _ := time.ParseDuration(os.Getenv(variable))
+	return d
 }
 
 // renewingPrefix marks the behaviours of renewingLock.
@@ -144,6 +155,7 @@ type renewingLock struct {
 }
 
 // runRenewingProgram reads a constant lease from LEASE and a timeout without retries from READ_TIMEOUT, if they are set.
+// INTERVAL fixes the time between renewals. A TTL under MIN_LEASE is raised, and one under REFUSE_UNDER is refused.
 func runRenewingProgram(bug string) {
 	options, err := redis.ParseURL(os.Getenv("REDIS_URL"))
 	if err != nil {
@@ -152,7 +164,6 @@ func runRenewingProgram(bug string) {
 	if timeout, err := time.ParseDuration(os.Getenv("READ_TIMEOUT")); err == nil {
 		options.ReadTimeout, options.MaxRetries = timeout, -1
 	}
-	lease, _ := time.ParseDuration(os.Getenv("LEASE"))
 	ctx, client := context.Background(), redis.NewClient(options)
 	var l *renewingLock
 	for {
@@ -169,7 +180,8 @@ func runRenewingProgram(bug string) {
 			l = &renewingLock{Client: client, bug: bug, key: "lock:{" + argument + "}", stop: make(chan struct{}, 1)}
 			result = "ok lock " + os.Getenv("OFFERS")
 		case "try", "lock":
-			result, err = l.wait(ctx, cmp.Or(lease, ttl*time.Millisecond), limit*time.Millisecond)
+			lease := cmp.Or(durationFrom("LEASE"), ttl*time.Millisecond)
+			result, err = l.wait(ctx, max(lease, durationFrom("MIN_LEASE")), limit*time.Millisecond)
 		case "lost":
 			result = time.Now().UnixMilli() > l.validUntil.Load()
 			if bug == "waits for the reply" {
@@ -186,6 +198,9 @@ func runRenewingProgram(bug string) {
 }
 
 func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool, error) {
+	if ttl < durationFrom("REFUSE_UNDER") {
+		return false, fmt.Errorf("a TTL of %s is too short", ttl)
+	}
 	if l.held && l.bug == "trusts its flag" {
 		return true, nil
 	}
@@ -226,7 +241,7 @@ func (l *renewingLock) set(ctx context.Context, token string, ttl time.Duration)
 // begin starts the watchdog of a lease that was requested at the time sent.
 func (l *renewingLock) begin(ctx context.Context, token string, sent time.Time, ttl time.Duration) {
 	if l.period == 0 || l.bug != "keeps the first period" {
-		l.period = ttl / 4
+		l.period = cmp.Or(durationFrom("INTERVAL"), ttl/4)
 	}
 	if l.bug != "keeps the stop signal" {
 		l.stop = make(chan struct{}, 1)

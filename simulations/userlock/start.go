@@ -127,7 +127,7 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 		return outcome{}, err
 	}
 	o := outcome{results: r, ending: report.Ending}
-	o.Printed, o.reentrant = p.lock.RealPaths(output), r.Reentrant
+	o.Printed, o.reentrant, o.watch = p.lock.RealPaths(output), r.Reentrant, r.Watch
 	switch {
 	case o.Remaining == 0:
 	case state.ExitCode() < 0: // killed, though not by the judge

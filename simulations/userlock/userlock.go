@@ -63,8 +63,14 @@
 //   - The race renewal-hangs asks for a TTL of 3 s, and is skipped if the lock refuses that. A program's renewal hangs for
 //     at least a whole lease, even a constant one, unless its own client gives up first. With LOCK=, the renewal fails
 //     after the simulated read timeout, so the race is skipped for a constant lease and can miss the bug if the lock
-//     lengthens the lease. The simulated client doesn't set ContextTimeoutEnabled, so a deadline on the renewal does not
+//     lengthens the lease. Let the lease follow the TTL, or the judge can miss a watchdog that reports a loss only after
+//     its renewal returns. The simulated client doesn't set ContextTimeoutEnabled, so a deadline on the renewal does not
 //     replace a timer.
+//   - A late renewal never gets its reply in the simulation, so the judge can miss an old watchdog that reacts to that
+//     reply by stopping a later acquisition's. A watchdog may only stop itself.
+//   - With LOCK=, jitter from crypto/rand may keep a lock from being judged, so use math/rand.
+//   - With LOCK=, the judge can mistake a subscription that serves the whole process for a leak, or the other way round.
+//     If your lock keeps one open on purpose, use PROGRAM= and set the adapter's Lock field to test waiting.
 //   - The race last-moment calls only TryLock in a lease's last millisecond, to catch a lock that takes a PTTL of 0 for
 //     success. It is skipped in real time, and if the lock sleeps before its first command or has a lease that is far from
 //     its TTL, so the bug can go unnoticed there. If the key lasts longer than the TTL, others may take it over once that
