@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/trace"
@@ -20,13 +21,13 @@ type renewalWatch struct {
 // ttlAdvice says when the verdict may be due to the judge's short TTL, and how to rule that out. Otherwise, it returns nil.
 func (c Conclusion) ttlAdvice() []string {
 	if c.onlyShortTTLBreaks() {
-		return []string{i18n.Text("The judge found a violation only in the race short-ttl, which asks for a TTL below one second. " +
-			"If the lock isn't meant for such a TTL, it may refuse it by returning an error before it sends a command.")}
+		return []string{i18n.Text("Of the checks that ran, only the race short-ttl found a violation. It asks for a TTL below one second. " +
+			"If the lock isn't meant for such a TTL, it is allowed to refuse it: return an error before sending any command.")}
 	}
 	if c.watch == nil {
 		return nil
 	}
-	if c.Verdict == verdict.Holds && c.Renews == nil {
+	if c.missedWatchdogMatters() {
 		return []string{c.watch.whyUntested(), c.watch.remedy()}
 	}
 	for _, f := range c.ServerRaces {
@@ -42,6 +43,17 @@ func (c Conclusion) onlyShortTTLBreaks() bool {
 	return len(c.Violations) > 0 && !slices.ContainsFunc(slices.Concat(c.Violations, c.Findings), elsewhere)
 }
 
+// missedWatchdogMatters reports whether the judge saw no renewal from a program, and the result may depend on that.
+func (c Conclusion) missedWatchdogMatters() bool {
+	switch {
+	case c.Renews != nil:
+		return false
+	case c.Verdict == verdict.NotJudged:
+		return c.watch.Refused && c.obstacle == cause.RaceUntested
+	}
+	return c.Verdict == verdict.Holds || slices.ContainsFunc(c.Violations, Finding.losesLeaseUndisturbed)
+}
+
 // suspectTTL says what the short TTL may have caused in a program's race, or returns "". It leaves out the fixed sequences,
 // because a constant lease would hide the bugs that two-ttls finds.
 func (c Conclusion) suspectTTL(f Finding) string {
@@ -50,13 +62,13 @@ func (c Conclusion) suspectTTL(f Finding) string {
 		return ""
 	}
 	longWork, canKeepLease := c.longWork()
-	givesUp := f.Race == longWork.Race && f.Verdict == verdict.Holds && f.hasEvent(trace.Told)
+	givesUp := c.Renews != nil && f.Race == longWork.Race && f.Verdict == verdict.Holds && f.hasEvent(trace.Told)
 	losesLease := givesUp || c.isViolation(f) && f.losesLeaseUndisturbed()
 	switch {
 	case losesLease && !canKeepLease:
 		return i18n.Sprintf("In the race %s, the lock may have lost its lease only because the judge chose a TTL of %s.", f.Race, leaseOfTest)
 	case c.isViolation(f) && f.mayHaveMinimumLease():
-		return i18n.Sprintf("In the race %s, the lock may have taken too long a lease only because the judge chose a TTL of %s.", f.Race, leaseOfTest)
+		return i18n.Sprintf("In the race %s, the lease was longer than the TTL, perhaps only because the judge chose a TTL of %s.", f.Race, leaseOfTest)
 	}
 	return ""
 }
@@ -81,7 +93,7 @@ func (w renewalWatch) whyUntested() string {
 
 func (w renewalWatch) remedy() string {
 	if w.ConstantLease {
-		return i18n.Sprintf("To be tested, a watchdog must renew before the lease expires, and the lease must be at most %s.", longestForAllRaces)
+		return i18n.Sprintf("To test a watchdog, make sure that the lease is longer than the renewal interval, but at most %s.", longestForAllRaces)
 	}
 	return i18n.Sprintf("If the lock isn't meant for such a short TTL, let its lease and its renewal interval follow the TTL. "+
 		"Or give it a constant lease in the adapter: longer than that interval, but at most %s.", longestForAllRaces)

@@ -16,7 +16,7 @@ import (
 
 const (
 	blamesLostLease  = "may have lost its lease only because the judge chose a TTL of 1s"
-	blamesLongLease  = "may have taken too long a lease only because the judge chose a TTL of 1s"
+	blamesLongLease  = "longer than the TTL, perhaps only because the judge chose a TTL of 1s"
 	suggestsConstant = "a constant lease in the adapter"
 )
 
@@ -58,8 +58,8 @@ func TestAdviceBlamesTheTTLOnlyIfItCanBeTheCause(t *testing.T) {
 		"a wrong unit":             {program, []Finding{lasts("crash-before-expire", 1000*time.Second)}, ""},
 		"no expiry":                {program, []Finding{lasts("crash-before-expire", 0)}, ""},
 		"an inherited TTL":         {program, []Finding{lasts("two-ttls", 10*time.Second)}, ""},
-		"short-ttl in a program":   {program, []Finding{keepsLease, expires("short-ttl")}, "only in the race short-ttl"},
-		"short-ttl in Go":          {nil, []Finding{expires("short-ttl"), realTimeRace("stop-the-world", judge.Fenced)}, "only in the race short-ttl"},
+		"short-ttl in a program":   {program, []Finding{keepsLease, expires("short-ttl")}, "only the race short-ttl"},
+		"short-ttl in Go":          {nil, []Finding{expires("short-ttl"), realTimeRace("stop-the-world", judge.Fenced)}, "only the race short-ttl"},
 		"short-ttl and a bug":      {nil, []Finding{expires("short-ttl"), misdelete}, ""},
 		"short-ttl and long-work":  {nil, []Finding{expires("short-ttl"), expires("long-work")}, ""},
 	} {
@@ -86,7 +86,19 @@ func TestAdviceSaysThatAWatchdogWasNotTested(t *testing.T) {
 	}
 }
 
-// The cases without advice have followed that of the others.
+func TestAdviceForABrokenProgramWithoutRenewals(t *testing.T) {
+	adviceFor := func(findings ...Finding) string {
+		promises := []judge.Invariant{judge.OwnerOnly, judge.Told}
+		c := Judged{Promises: promises, Findings: findings, watch: &renewalWatch{Timeout: 2 * time.Second}}.Conclude(Lock{})
+		require.Equal(t, verdict.Broken, c.Verdict)
+		return strings.Join(c.ttlAdvice(), " ")
+	}
+	require.Contains(t, adviceFor(realTimeRace("long-work", judge.Told, trace.Event{Kind: trace.LeaseEnded})), "waited only 2s")
+	reportsExpiry := realTimeRace("long-work", "", trace.Event{Kind: trace.Told})
+	require.Empty(t, adviceFor(reportsExpiry, realTimeRace("misdelete", judge.OwnerOnly)), "the TTL is no excuse for that bug")
+}
+
+// A case without advice is the previous case after following its advice.
 func TestAdviceForProgramsThatDoNotScaleDown(t *testing.T) {
 	testlevel.Long(t)
 	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
@@ -101,7 +113,7 @@ func TestAdviceForProgramsThatDoNotScaleDown(t *testing.T) {
 		{"MIN_LEASE=3s LEASE=3s", "crash-before-expire", verdict.Holds, ""},
 		{"INTERVAL=1h", "misdelete", verdict.Holds, "a TTL of 1s and waited only 2s"},
 		{"INTERVAL=1h LEASE=2s", "misdelete", verdict.Holds, "The judge waited 3s"},
-		{"REFUSE_UNDER=3s", "short-ttl", verdict.Holds, "could not acquire the lock with a TTL of 1s"},
+		{"REFUSE_UNDER=3s", "misdelete", verdict.NotJudged, "could not acquire the lock with a TTL of 1s"},
 	} {
 		t.Run(test.settings, func(t *testing.T) {
 			setVariables(t, test.settings)
