@@ -16,10 +16,21 @@ import (
 	"redislocklab/simulations/realredis"
 )
 
+// dnsQueries counts the DNS queries that this package's tests have attempted.
+var dnsQueries atomic.Int32
+
+// Every DNS query in this package's tests fails at once, at both test levels. go-redis looks up the name "FailoverClient"
+// whenever it creates a Sentinel client, and a slow answer from the machine's DNS would outlast a rule's lease.
+func init() {
+	net.DefaultResolver = &net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) {
+		dnsQueries.Add(1)
+		return nil, errors.New("the test has no DNS")
+	}}
+}
+
 // Every error names the problem, and does not contain the password.
 func TestFromEnvironmentRejectsBadURLs(t *testing.T) {
 	testlevel.Long(t) // the client retries for seconds, within a timeout
-	withoutDNS(t)
 	wrong, _ := fakeServer(t, "-WRONGPASS invalid username-password pair for s3cret\r\n")
 	old, _ := fakeServer(t, "-ERR Error running script: @user_script: 1: Unknown Redis command called from script\r\n")
 	readonly, _ := fakeServer(t, "-READONLY You can't write against a read only replica.\r\n")
@@ -44,7 +55,7 @@ func TestFromEnvironmentRejectsBadURLs(t *testing.T) {
 // A URL in which the password may be in the wrong place is rejected before any connection or DNS query.
 // Where a parser could take the user and the password for a host and a port, they are those of the test's server.
 func TestFromEnvironmentRejectsMalformedURLsBeforeDialling(t *testing.T) {
-	queries := withoutDNS(t)
+	queries := dnsQueries.Load()
 	server, connections := fakeServer(t, "+OK\r\n")
 	host, port, err := net.SplitHostPort(server)
 	require.NoError(t, err)
@@ -65,7 +76,7 @@ func TestFromEnvironmentRejectsMalformedURLsBeforeDialling(t *testing.T) {
 		requireRejected(t, url, "must have the form redis://")
 	}
 	require.Zero(t, connections.Load())
-	require.Zero(t, queries.Load())
+	require.Equal(t, queries, dnsQueries.Load())
 }
 
 func requireRejected(t *testing.T, url, want string) {
@@ -73,18 +84,6 @@ func requireRejected(t *testing.T, url, want string) {
 	_, err := realredis.FromEnvironment()
 	require.ErrorContains(t, err, want)
 	require.NotContains(t, err.Error(), "s3cret")
-}
-
-// withoutDNS makes every DNS query fail, and counts them, until the test ends.
-func withoutDNS(t *testing.T) (queries *atomic.Int32) {
-	queries = new(atomic.Int32)
-	resolver := net.DefaultResolver
-	t.Cleanup(func() { net.DefaultResolver = resolver })
-	net.DefaultResolver = &net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) {
-		queries.Add(1)
-		return nil, errors.New("the test has no DNS")
-	}}
-	return queries
 }
 
 // closedSocket returns the path of a Unix socket on which no process listens.
