@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -115,7 +116,14 @@ func (c contractTest) testRule(t *testing.T, rule contract.Rule, subject locks.S
 	}
 }
 
+// environment runs a rule on the server. Some rules wait for Lock or for a channel without a deadline. Such a wait can't be
+// interrupted from outside, so after limit the test panics and prints every goroutine's stack, as go test -timeout does.
 func (c contractTest) environment(t *testing.T, test func(*testing.T, func() redis.UniversalClient)) {
+	deadline := time.AfterFunc(limit, func() {
+		debug.SetTraceback("all")
+		panic(fmt.Sprintf("%s is still running after %s", t.Name(), limit))
+	})
+	defer deadline.Stop()
 	next := c.observer // the first client of a rule inspects
 	test(t, func() redis.UniversalClient {
 		client := autoClose(t, next())
@@ -134,7 +142,7 @@ func (c contractTest) testRenewal(t *testing.T, subject locks.Subject, name stri
 	waiter := subject.New(autoClose(t, c.client()), name).(renewingLock)
 	leaseEnd := func() time.Duration { return observer.PExpireTime(ctx, subject.KeyOf(name)).Val() }
 
-	require.NoError(t, holder.Lock(ctx, ttl))
+	require.NoError(t, holder.Lock(within(t, limit), ttl))
 	firstEnd := leaseEnd()
 	waiterLocks := lockAsync(waiter, ttl)
 	awaitQueue(t, observer, subject.KeyOf(name), 1)

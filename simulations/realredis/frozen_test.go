@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"strings"
 	"syscall"
 	"testing"
@@ -26,7 +25,7 @@ func TestFrozenHolderLearnsOfTheLossAtOnce(t *testing.T) {
 	executable, err := os.Executable()
 	require.NoError(t, err)
 	var output strings.Builder
-	holder := exec.CommandContext(t.Context(), executable)
+	holder := limitedCommand(t, executable)
 	holder.Env = append(os.Environ(), "REALREDIS_ROLE=frozen", "REALREDIS_ADDR="+server.Addr(), "GOMAXPROCS=1")
 	holder.Stdout, holder.Stderr = &output, os.Stderr
 	require.NoError(t, holder.Start())

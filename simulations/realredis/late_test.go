@@ -180,7 +180,7 @@ func TestSlowReplyDoesNotShiftTheClock(t *testing.T) {
 func TestRunIsRepeatedAfterAPauseOfTheLab(t *testing.T) {
 	t.Parallel()
 	url, observer := userServer(t)
-	cmd := raceCommand(t.Context(), t, url, "dead-connection", "5")
+	cmd := raceCommand(t, url, "dead-connection", "5")
 	output := new(strings.Builder)
 	cmd.Stdout, cmd.Stderr = output, output
 	require.NoError(t, cmd.Start())

@@ -4,8 +4,10 @@ package realredis_test
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os"
+	"os/exec"
 	"testing"
 	"time"
 
@@ -27,7 +29,29 @@ func autoClose[C io.Closer](t *testing.T, client C) C {
 	return client
 }
 
-// lockAsync calls Lock in the background. The result arrives in the channel.
+// within returns a context with a deadline, so that a test with a wrong expectation fails instead of hanging.
+func within(t *testing.T, timeout time.Duration) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
+	t.Cleanup(cancel)
+	return ctx
+}
+
+// limitedCommand returns a command whose process is killed when the test ends. If it is still running after limit, it is
+// killed then and the test fails, even if the test expects an error from it.
+func limitedCommand(t *testing.T, program string, args ...string) *exec.Cmd {
+	ctx := within(t, limit)
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Cancel = func() error {
+		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+			t.Errorf("%s is still running after %s", cmd, limit)
+		}
+		return cmd.Process.Kill()
+	}
+	cmd.WaitDelay = limit / 10 // a child of the process may keep its output open
+	return cmd
+}
+
+// lockAsync calls Lock in the background. The result arrives in the channel; read it with await, which has a timeout.
 func lockAsync(lock locks.Waiter, lease time.Duration) <-chan error {
 	done := make(chan error, 1)
 	go func() { done <- lock.Lock(context.Background(), lease) }()

@@ -50,7 +50,7 @@ func TestNativeOnAnOlderServer(t *testing.T) {
 	}
 	require.Equal(t, native.ErrNoDelex, err)
 	requireUntouched(t, observer)
-	output, err := raceCommand(t.Context(), t, url, "misdelete", beyond.Subjects()[2].Name).CombinedOutput()
+	output, err := raceCommand(t, url, "misdelete", beyond.Subjects()[2].Name).CombinedOutput()
 	require.Error(t, err)
 	require.Contains(t, string(output), "the server refuses DELEX: unknown command")
 	requireUntouched(t, observer)

@@ -33,10 +33,13 @@ func TestLocksOnAClusterClient(t *testing.T) {
 				func() error { return lock.Unlock(t.Context()) },
 			} {
 				finish := c.BeginMove(subject.KeyOf(subject.Name))
-				finished := make(chan struct{})
-				time.AfterFunc(time.Second, func() { finish(); close(finished) })
+				finished := make(chan error)
+				time.AfterFunc(time.Second, func() {
+					defer close(finished) // finish does not return if it fails
+					finish()
+				})
 				err := call()
-				<-finished
+				require.NoError(t, await(finished), "the slot is still moving")
 				require.NoError(t, err)
 			}
 			require.Zero(t, client.Exists(context.Background(), subject.KeyOf(subject.Name)).Val())

@@ -66,7 +66,7 @@ func runSoak(t *testing.T, role string, d time.Duration) *soakResult {
 	require.NoError(t, err)
 	r := &soakResult{inside: map[int]bool{}, paused: map[int]bool{}}
 	lastEntered := make(chan int, 1)
-	allRead := make(chan struct{})
+	allRead := make(chan error)
 	go func() {
 		defer close(allRead)
 		for lines := bufio.NewScanner(read); lines.Scan(); {
@@ -105,7 +105,7 @@ func runSoak(t *testing.T, role string, d time.Duration) *soakResult {
 		p.kill(write)
 	}
 	require.NoError(t, write.Close())
-	<-allRead
+	require.NoError(t, await(allRead), "a process still has the pipe open")
 	require.NoError(t, read.Close())
 	awaitNoKeys(t, server)
 	return r

@@ -45,10 +45,10 @@ func requireUntouched(t *testing.T, observer *redis.Client) {
 }
 
 // raceCommand returns the command of make race, with REDIS_URL.
-func raceCommand(ctx context.Context, t *testing.T, url, race, lock string) *exec.Cmd {
+func raceCommand(t *testing.T, url, race, lock string) *exec.Cmd {
 	program, err := buildLab()
 	require.NoError(t, err)
-	cmd := exec.CommandContext(ctx, program, "race", race, lock)
+	cmd := limitedCommand(t, program, "race", race, lock)
 	cmd.Env = append(os.Environ(), "REDIS_URL="+url)
 	return cmd
 }
@@ -74,7 +74,7 @@ func TestRacesOnTheUsersServer(t *testing.T) {
 		{"failover", "1", "servers of its own"},
 		{"misdelete", "quorum", "needs 3 servers"},
 	} {
-		output, _ := raceCommand(t.Context(), t, url, test.race, test.lock).CombinedOutput()
+		output, _ := raceCommand(t, url, test.race, test.lock).CombinedOutput()
 		require.Contains(t, string(output), test.says)
 		require.NotContains(t, string(output), "s3cret")
 		requireUntouched(t, observer)
@@ -95,7 +95,7 @@ func TestRefusedCommandsGiveNoVerdict(t *testing.T) {
 		{"resetchannels", "handoff", "5", "REDIS_URL: NOPERM"},
 	} {
 		createUser(t, observer, "restricted", rights+test.right)
-		output, err := raceCommand(t.Context(), t, url, test.race, test.lock).CombinedOutput()
+		output, err := raceCommand(t, url, test.race, test.lock).CombinedOutput()
 		require.Error(t, err)
 		require.Contains(t, string(output), test.says)
 		require.NotContains(t, string(output), "BROKEN")
@@ -108,7 +108,7 @@ func TestRefusedCommandsGiveNoVerdict(t *testing.T) {
 func TestRunIsRepeatedAfterAServerPause(t *testing.T) {
 	t.Parallel()
 	url, observer := userServer(t)
-	cmd := raceCommand(t.Context(), t, url, "misdelete", "2")
+	cmd := raceCommand(t, url, "misdelete", "2")
 	output := new(strings.Builder)
 	cmd.Stdout, cmd.Stderr = output, output
 	require.NoError(t, cmd.Start())
@@ -125,7 +125,7 @@ func TestInterruptedRaceDeletesItsKeys(t *testing.T) {
 	url, observer := userServer(t)
 	for _, end := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP} {
 		for race, lock := range map[string]string{"crash-before-expire": "article2/setnx-expire", "stop-the-world": "fenced"} {
-			cmd := raceCommand(t.Context(), t, url, race, lock)
+			cmd := raceCommand(t, url, race, lock)
 			cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 			require.NoError(t, cmd.Start())
 			awaitKeys(t, observer, 4)

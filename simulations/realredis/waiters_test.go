@@ -72,8 +72,8 @@ func TestAWaiterIsKilled(t *testing.T) {
 	server := realredis.Start(t)
 	client := autoClose(t, server.Client())
 	holder, next := renewal.New(client, "soak"), renewal.New(autoClose(t, server.Client()), "soak")
-	require.NoError(t, holder.Lock(context.Background(), 10*lease)) // so long that no waiter retries by itself
-	events, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)          // not needed
+	require.NoError(t, holder.Lock(within(t, limit), 10*lease)) // so long that no waiter retries by itself
+	events, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)      // not needed
 	require.NoError(t, err)
 	waiter := launch(t, "locker", server, autoClose(t, events), 1, time.Hour)
 	awaitQueue(t, client, "lock:{soak}", 1)
