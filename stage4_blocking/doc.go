@@ -77,13 +77,15 @@
 //
 // # Memory
 //
-// A receipt takes about 170 bytes, so 1,000 releases per second with a
-// ten-minute TTL need about 100 MB. To measure it, run this command in
-// simulations/realredis:
+// A receipt takes about 100 to 170 bytes, and newer servers need the least.
+// So 1,000 releases per second with a ten-minute TTL need 60 to 100 MB. To
+// measure it, run this command in simulations/realredis:
 //
 //	go test -tags long -v -run TestMemoryOfReceipts
 //
 // On a full server with the noeviction policy, a free lock can still be
 // acquired, renewed and released. A waiter cannot join the queue, however, so
-// it polls, and Lock returns the OOM error after one TTL.
+// it polls, and Lock returns the OOM error after one TTL. A full Redis 8.8 also
+// refuses SUBSCRIBE, so there the waiter never tries to join the queue and gets
+// no OOM error. It polls until it acquires the lock or its context is done.
 package blocking
