@@ -2,7 +2,7 @@ name: ci
 on: [push, pull_request]
 jobs:
   ci:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04 # its redis-server package is Redis 7.0
     timeout-minutes: 60
     strategy:
       fail-fast: false
@@ -18,6 +18,30 @@ jobs:
       - run: .ci/run ${{ matrix.part }}
         env:
           REQUIRE_HISTORY: 1
+  current-redis:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    env:
+      REDIS_VERSION: 8.8.0
+      REQUIRE_REDIS: 1
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: go.mod
+      # The tests start and kill their own servers, so they need the program rather than a service container.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - name: Install Redis
+        run: |
+          micromamba create -y -p "$RUNNER_TEMP/redis" -c conda-forge "redis-server==$REDIS_VERSION"
+          echo "$RUNNER_TEMP/redis/bin" >> "$GITHUB_PATH"
+      - name: Check the version
+        run: |
+          redis-server --version
+          redis-server --version | grep -qF "Redis server v=$REDIS_VERSION "
+      - run: make test-redis
   windows:
     runs-on: windows-latest
     timeout-minutes: 30
