@@ -77,8 +77,8 @@
 //
 // # Memory
 //
-// A receipt takes about 100 bytes on Redis 8.8 and about 160 on Redis 7.0.
-// So 1,000 releases per second with a ten-minute TTL need 60 to 100 MB. To
+// A receipt takes about 100 bytes on Redis 8.8 and about 150 on Redis 7.0.
+// So 1,000 releases per second with a ten-minute TTL need 60 to 90 MB. To
 // measure it, run this command in simulations/realredis:
 //
 //	go test -tags long -v -run TestMemoryOfReceipts

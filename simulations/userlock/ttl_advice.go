@@ -22,7 +22,7 @@ type renewalWatch struct {
 func (c Conclusion) ttlAdvice() []string {
 	if c.onlyShortTTLBreaks() {
 		return []string{i18n.Text("Of the checks that ran, only the race short-ttl found a violation. It asks for a TTL below one second. " +
-			"If the lock isn't meant for such a TTL, it is allowed to refuse it: return an error before sending any command.")}
+			"A lock may refuse a TTL that is too short for it, by returning an error before it sends any command.")}
 	}
 	if c.watch == nil {
 		return nil
@@ -95,6 +95,6 @@ func (w renewalWatch) remedy() string {
 	if w.ConstantLease {
 		return i18n.Sprintf("To test a watchdog, make sure that the lease is longer than the renewal interval, but at most %s.", longestForAllRaces)
 	}
-	return i18n.Sprintf("If the lock isn't meant for such a short TTL, let its lease and its renewal interval follow the TTL. "+
-		"Or give it a constant lease in the adapter: longer than that interval, but at most %s.", longestForAllRaces)
+	return i18n.Sprintf("If the lock isn't meant for such a short TTL, let its lease and any renewal interval follow the TTL. "+
+		"Or give it a short, constant lease in the adapter: longer than that interval, but at most %s.", longestForAllRaces)
 }

@@ -17,7 +17,7 @@ import (
 const (
 	blamesLostLease  = "may have lost its lease only because the judge chose a TTL of 1s"
 	blamesLongLease  = "longer than the TTL, perhaps only because the judge chose a TTL of 1s"
-	suggestsConstant = "a constant lease in the adapter"
+	suggestsConstant = "constant lease in the adapter"
 )
 
 // realTimeRace returns the result of a race that breaks the given promise, or passes if that is "".
