@@ -5,6 +5,7 @@ package realredis_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"os/exec"
@@ -14,6 +15,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/redisserver"
 	"redislocklab/simulations/locks"
 )
 
@@ -80,6 +82,12 @@ func TestMain(m *testing.M) {
 	if run, ok := roles[os.Getenv("REALREDIS_ROLE")]; ok {
 		run()
 		return
+	}
+	if server, err := redisserver.StartForRaces(); err == nil {
+		server.Close()
+	} else if !errors.Is(err, redisserver.ErrMissing) { // otherwise, each test skips or fails by itself
+		fmt.Fprintf(os.Stderr, "%v.\nPut a working redis-server 7.0 or later first in your PATH.\n", err)
+		os.Exit(1)
 	}
 	status := m.Run()
 	_ = os.RemoveAll(labFolder)

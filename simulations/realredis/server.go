@@ -5,20 +5,17 @@ package realredis
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
-	"net"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/redisserver"
 )
 
 // Server is one redis-server process.
@@ -27,9 +24,8 @@ type Server struct {
 	Dir  string
 	Pid  int // 0: it does not run
 
-	t          *testing.T
-	options    redis.Options // for Client
-	supervisor *supervisor
+	t       *testing.T
+	process *redisserver.Server
 }
 
 const (
@@ -51,37 +47,23 @@ func StartWith(t *testing.T, options redis.Options, args ...string) *Server {
 	if options.TLSConfig != nil {
 		args, portOption = append(args, "--port", "0"), "--tls-port"
 	}
-	return start(t, options, func(port int, dir string) []string {
-		return append(args, portOption, fmt.Sprint(port), "--bind", "127.0.0.1", "--dir", dir, "--save", "", "--repl-diskless-sync-delay", "0")
-	})
+	return start(t, options, redisserver.Standalone(portOption, args...))
 }
 
-// start starts a server on a free port and in a new folder. args returns its arguments.
-func start(t *testing.T, options redis.Options, args func(port int, dir string) []string) *Server {
+// start starts a server on a free port and in a new folder.
+func start(t *testing.T, options redis.Options, args redisserver.Args) *Server {
 	t.Helper()
-	path := program(t)
-	for range 20 { // another process may take the port before the server does
-		port := freePort()
-		dir, err := os.MkdirTemp("", "redislocklab-")
-		must(t, err)
-		s := &Server{Port: port, Dir: dir, t: t, options: options,
-			supervisor: supervise(t, dir, append([]string{path}, args(port, dir)...))}
-		if s.run() == nil {
-			return s
-		}
-		if !strings.Contains(s.log(), "Address already in use") {
-			t.Fatalf("redis-server does not start: %s", s.log())
-		}
-	}
-	t.Fatal("there is no free port for a redis-server")
-	return nil
+	requireProgram(t)
+	process, err := redisserver.Start(options, args)
+	must(t, err)
+	t.Cleanup(process.Close)
+	return &Server{Port: process.Port, Dir: process.Dir, Pid: process.Pid, t: t, process: process}
 }
 
-// program returns the path of redis-server.
-func program(t testing.TB) string {
-	path, err := exec.LookPath("redis-server")
-	if err == nil {
-		return path
+// requireProgram skips or fails t if redis-server is not installed.
+func requireProgram(t testing.TB) {
+	if _, err := exec.LookPath("redis-server"); err == nil {
+		return
 	}
 	const missing = "redis-server is not installed: apt-get install redis-server, or brew install redis"
 	if os.Getenv("REQUIRE_REDIS") == "1" {
@@ -89,55 +71,6 @@ func program(t testing.TB) string {
 	} else {
 		t.Skip(missing)
 	}
-	return ""
-}
-
-// freePort returns a port below those that the system uses for outgoing connections. The port of the
-// Cluster bus, which is 10000 higher, is free as well.
-func freePort() int {
-	for {
-		port := 10000 + rand.IntN(12000)
-		if _, used := usedPorts.LoadOrStore(port, true); !used && isFree(port) && isFree(port+10000) {
-			return port
-		}
-	}
-}
-
-var usedPorts sync.Map // by servers of this process
-
-func isFree(port int) bool {
-	listener, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port))
-	if err != nil {
-		return false
-	}
-	return listener.Close() == nil
-}
-
-// run starts the process, and returns when the server answers.
-func (s *Server) run() (err error) {
-	s.Pid, err = strconv.Atoi(s.supervisor.send("start"))
-	must(s.t, err)
-	client := s.Client()
-	defer client.Close()
-	for end := time.Now().Add(20 * time.Second); time.Now().Before(end) && s.runs(); time.Sleep(5 * time.Millisecond) {
-		info, err := client.Info(context.Background(), "server").Result()
-		if err == nil && strings.Contains(info, fmt.Sprintf("process_id:%d\r\n", s.Pid)) {
-			return nil
-		}
-	}
-	s.Kill()
-	return fmt.Errorf("port %d: no answer", s.Port)
-}
-
-// runs reports whether the process still runs.
-func (s *Server) runs() bool {
-	state, _ := exec.Command("ps", "-o", "stat=", "-p", fmt.Sprint(s.Pid)).Output()
-	return len(state) > 0 && state[0] != 'Z'
-}
-
-func (s *Server) log() string {
-	text, _ := os.ReadFile(filepath.Join(s.Dir, "log"))
-	return string(text)
 }
 
 // Addr returns the address that the server listens on.
@@ -145,12 +78,7 @@ func (s *Server) Addr() string { return fmt.Sprintf("127.0.0.1:%d", s.Port) }
 
 // Client returns a new client without retries. The caller closes it.
 func (s *Server) Client(change ...func(*redis.Options)) *redis.Client {
-	options := s.options
-	options.Addr, options.MaxRetries, options.DialerRetries = s.Addr(), -1, 1
-	for _, c := range change {
-		c(&options)
-	}
-	return redis.NewClient(&options)
+	return s.process.Client(change...)
 }
 
 // do sends a command that must succeed, and returns the reply.
@@ -178,7 +106,7 @@ func info(section string) []any { return []any{"INFO", section} }
 
 // Kill ends the process with SIGKILL, even if it is paused, and waits until it has ended.
 func (s *Server) Kill() {
-	s.supervisor.send("kill")
+	must(s.t, s.process.Kill())
 	s.Pid = 0
 }
 
@@ -188,7 +116,8 @@ func (s *Server) Restart() {
 	if s.Pid != 0 {
 		s.t.Fatal("the server still runs")
 	}
-	must(s.t, s.run(), s.log())
+	must(s.t, s.process.Run())
+	s.Pid = s.process.Pid
 }
 
 // Pause stops the process with SIGSTOP. Continue resumes it.

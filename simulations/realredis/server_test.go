@@ -23,13 +23,13 @@ func TestRedisServerIsNotInstalled(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	t.Setenv("REQUIRE_REDIS", "")
 	var r recorder
-	program(&r)
+	requireProgram(&r)
 	require.Contains(t, r.skipped, "apt-get install redis-server")
 	require.Empty(t, r.failed)
 
 	t.Setenv("REQUIRE_REDIS", "1")
 	r = recorder{}
-	program(&r)
+	requireProgram(&r)
 	require.Contains(t, r.failed, "brew install redis")
 	require.Empty(t, r.skipped)
 }

@@ -106,9 +106,22 @@ func (p *executable) explainExit(ending parent.Ending, output string) (printed s
 		return runnerLine.ReplaceAllString(output[:fatal[0]], ""), p.explainFatal(parent.Ending{Reason: line, Stacks: output[fatal[1]:]})
 	}
 	if failed := failLine.FindStringIndex(output); failed != nil {
-		return output[:failed[0]], exit{cause: cause.Irreproducible, reason: i18n.Sprintf("a repeated run of %s had a different result", p.culprit().Name())}
+		return output[:failed[0]], p.explainFailedTest(output[failed[0]:])
 	}
 	return output, exit{cause: cause.SilentExit}
+}
+
+// explainFailedTest explains a t.Fatal of the lab, given what package testing has printed. An exercise needs no server,
+// so there it means that a run could not be repeated.
+func (p *executable) explainFailedTest(log string) exit {
+	if p.named.Checklist != nil {
+		return exit{cause: cause.Irreproducible, reason: i18n.Sprintf("a repeated run of %s had a different result", p.culprit().Name())}
+	}
+	reason := i18n.Text("the judge itself failed")
+	if messages := logLine.FindAllStringSubmatch(log, -1); messages != nil {
+		reason = i18n.Sprintf("%s: %s", reason, messages[len(messages)-1][1])
+	}
+	return exit{cause: cause.JudgeFailed, reason: reason}
 }
 
 // explainEnding explains why the lab has ended the process.
@@ -159,6 +172,7 @@ var (
 	fatalLine    = regexp.MustCompile(`(?m)^(panic: |fatal error: ).*$`)
 	subscription = regexp.MustCompile(`go-redis/v9\.\(\*(PubSub|channel)\)`)
 	failLine     = regexp.MustCompile(`(?m)^--- FAIL: `)
+	logLine      = regexp.MustCompile(`(?m)^ +\S+\.go:\d+: (.+)$`)
 	runnerLine   = regexp.MustCompile(`(?m)^(runtime: | *--- FAIL: ).*\n`) // printed before a fatal line
 )
 

@@ -24,14 +24,32 @@ import (
 	"redislocklab/simulations/verdict"
 )
 
-// The judge's own test fails if a run does not repeat. That says nothing about the lock, whatever the test is called.
+// A failure of the judge's own test says nothing about the lock, whatever the test is called.
 func TestExplainAFailedTest(t *testing.T) {
 	for _, test := range []string{"TestJudge", "TestLock"} {
-		printed, e := new(executable).explainExit(parent.Ending{}, "printed\n--- FAIL: "+test+" (0.00s)\n")
-		require.Equal(t, "printed\n", printed)
-		require.Equal(t, cause.Irreproducible, e.cause)
-		require.NotEmpty(t, e.reason)
-		require.False(t, e.crashed())
+		for want, lock := range map[cause.Cause]Lock{cause.JudgeFailed: {}, cause.Irreproducible: {Checklist: &Checklist{}}} {
+			printed, e := (&executable{named: lock}).explainExit(parent.Ending{}, "printed\n--- FAIL: "+test+" (0.00s)\n")
+			require.Equal(t, "printed\n", printed)
+			require.Equal(t, want, e.cause)
+			require.NotEmpty(t, e.reason)
+			require.False(t, e.crashed())
+		}
+	}
+}
+
+// The lab's commands reject these requests. Here they reach the child, where they cause a t.Fatal.
+func TestFatalOfTheLabIsNoExitOfTheLock(t *testing.T) {
+	testlevel.Long(t)
+	t.Parallel()
+	for _, lock := range []Lock{{Folder: "stage3_lua"}, programWith(t, limitedPrefix)} {
+		inRace, inExploration := lock, lock
+		inRace.Race, inExploration.Bounds.Actors = "no-such-race", 99
+		for message, lock := range map[string]Lock{"no-such-race": inRace, "use 1 to": inExploration} {
+			c := concludeLock(t, lock)
+			require.Equal(t, verdict.NotJudged, c.Verdict, c.Crash)
+			require.Equal(t, cause.JudgeFailed, c.Cause, c.Reason)
+			require.Contains(t, c.Reason, message)
+		}
 	}
 }
 

@@ -30,6 +30,8 @@ func TestMain(m *testing.M) {
 			runLimitedProgram(words)
 		} else if bug, renews := strings.CutPrefix(behaviour, renewingPrefix); renews {
 			runRenewingProgram(bug)
+		} else if behaviour == "old server" {
+			runOldServer()
 		} else {
 			runProgram(behaviour)
 		}
