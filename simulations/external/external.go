@@ -79,9 +79,9 @@
 // instead. The lab may not notice a clock whose time the program never sends. To check that, set REDIS_URL and SHOW=all,
 // and compare the column "in real time".
 //
-// For races in real time, the lab starts redis-server if it is installed. With REDIS_URL, all races run on that server. A
-// lease takes one second instead of ten, except in races in which a process waits. A lock with a watchdog takes more than
-// a minute in all, and longer if it chooses its own lease.
+// For races in real time, the lab starts redis-server. If that is missing, doesn't start or is older than 7.0, they are
+// not judged. With REDIS_URL, all races run on that server. A lease takes one second instead of ten, except in races in
+// which a process waits. A lock with a watchdog takes about a minute in all, and longer with a longer lease.
 //
 // If all races run in real time, the judge tries neither other interleavings nor the general rules. Five fixed races then
 // replace the generated sequences of calls: failed-try, failed-unlock, try-after-loss, use-after-loss (with an "unlock"
@@ -91,6 +91,18 @@
 // In failed-try, one process holds the lock, and another calls "try" while all its requests are lost. If "lock" starts a
 // watchdog, the race calls that too. If a call is still retrying after ten seconds, the result lists the race as not run.
 // Because the connection stays open, the race misses a lock that takes only connection errors or timeouts for a success.
+//
+// # The TTL in real time
+//
+// If a program has a watchdog, runs all its races in real time, or refuses a TTL of one second, the judge takes the first
+// of 1, 3 and 10 seconds with which the watchdog works. That means that the lock sets the expected lease, extends it
+// before seven eighths of it have passed, and sends at most 100 commands per second. If none works, it keeps one second,
+// as it does for a lock without a watchdog. It leaves out a TTL whose lease would be longer than ten seconds. The race
+// short-ttl always asks for less than a second. Each TTL is tried once, so a very busy machine can change the choice.
+//
+// For any other program, the judge waits for a renewal only until a second after that short lease. It finds a slower
+// watchdog only if that sends a command during the simulation. One race is too short for this, so if make replay
+// doesn't reproduce a violation in a race, it waits up to nine more seconds for a watchdog.
 //
 // # Programs that are not judged
 //

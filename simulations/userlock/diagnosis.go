@@ -15,8 +15,17 @@ import (
 // The diagnosis of a violation: which known mistake its run shows, and which stage prevents it.
 
 // Solution returns the first lock that prevents a violation: the number of a stage, or "fenced"; "" if no lock is about
-// it. The races in which the lock breaks in the same way show which stage it lacks.
+// it.
 func (c Conclusion) Solution(violation Finding) (solution string) {
+	solution = c.lackedStage(violation)
+	if solution == "5" && c.onlyShortTTLBreaks() { // the lock needs a minimum TTL, not a lesson on renewal
+		return ""
+	}
+	return solution
+}
+
+// lackedStage finds the solution from the violation's run, and from the races in which the lock breaks in the same way.
+func (c Conclusion) lackedStage(violation Finding) (solution string) {
 	if violation.Admitted { // a rule has no conflict, and lets no lease end
 		return cmp.Or(solutionByRule[violation.RuleName], "1")
 	}

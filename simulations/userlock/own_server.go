@@ -2,7 +2,9 @@ package userlock
 
 import (
 	"errors"
+	"time"
 
+	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/i18n"
@@ -26,6 +28,9 @@ func (p *program) startServer() *realredis.Redis {
 	return &realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}
 }
 
+// hasServer reports whether races can run in real time.
+func (p *program) hasServer() bool { return p.usesRedisURL() || p.startServer() != nil }
+
 // serverForTrial returns an empty server, or nil if a trial should use the embedded Redis. If the simulation has failed,
 // the embedded Redis may be the reason, so a redis-server is better then.
 func (p *program) serverForTrial() *realredis.Redis {
@@ -42,6 +47,25 @@ func (p *program) withRedis(f func(connect func() redis.UniversalClient)) {
 		return
 	}
 	locks.WithRedis(f)
+}
+
+// expiringRedis returns an empty server for a trial that watches a key's TTL. Time stands still in miniredis, so the trial
+// must keep calling passTime, which advances it by the time since the previous call.
+func (p *program) expiringRedis() (connect func() redis.UniversalClient, passTime func()) {
+	if server := p.serverForTrial(); server != nil {
+		return server.Connect, func() {}
+	}
+	server := miniredis.RunT(p.t)
+	addr := server.Addr()
+	connect = func() redis.UniversalClient { return redis.NewClient(&redis.Options{Addr: addr}) }
+	var previous time.Time
+	return connect, func() {
+		now := time.Now()
+		if !previous.IsZero() {
+			server.FastForward(now.Sub(previous))
+		}
+		previous = now
+	}
 }
 
 // serverIsFaulty reports whether redis-server is installed, but has failed to start or is too old.

@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"errors"
 	"time"
 
 	"redislocklab/simulations/internal/cause"
@@ -49,7 +50,11 @@ func (s *session) serverStep(server realredis.Redis, race races.Race, place stri
 		story(w)
 	}
 	play := func() verdict.Report {
-		report, err := realredis.Play(s.t, scenario, subject, race.Lease(), server)
+		report, err := realredis.Play(s.t, scenario, subject, max(race.Lease(), traits.ShortestTTL), server)
+		if errors.Is(err, realredis.ErrSlow) && s.floods(report) {
+			reason := i18n.Text("the lock floods the server with commands, so the race cannot keep to its timing")
+			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.Floods, Reason: reason}
+		}
 		if err != nil {
 			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.ServerFailed, Reason: err.Error()}
 		}
@@ -62,6 +67,13 @@ func (s *session) serverStep(server realredis.Redis, race races.Race, place stri
 		}
 		return found
 	}}
+}
+
+// floods reports whether the lock's own commands explain why a run fell behind.
+func (s *session) floods(run verdict.Report) bool {
+	endless := Finding{Run: &run}.conflict().Conflict.Kind == trace.EndlessCall && run.Trace.Commands() > floodRate
+	alwaysSpins := s.results.Choice.Flaw == spins && !s.results.Choice.isLonger()
+	return endless || alwaysSpins
 }
 
 // mayBeLateRenewal reports whether a busy machine can explain a violation: there, a correct watchdog can be too late once.

@@ -148,6 +148,7 @@ type renewingLock struct {
 	*redis.Client
 	bug, key, token string
 	held            bool
+	waits           bool // the latest acquisition was a call of "lock"
 	period          time.Duration
 	stop            chan struct{}
 	validUntil      atomic.Int64 // in Unix milliseconds
@@ -180,6 +181,7 @@ func runRenewingProgram(bug string) {
 			l = &renewingLock{Client: client, bug: bug, key: "lock:{" + argument + "}", stop: make(chan struct{}, 1)}
 			result = "ok lock " + os.Getenv("OFFERS")
 		case "try", "lock":
+			l.waits = name == "lock"
 			lease := cmp.Or(durationFrom("LEASE"), ttl*time.Millisecond)
 			result, err = l.wait(ctx, max(lease, durationFrom("MIN_LEASE")), limit*time.Millisecond)
 		case "lost":
@@ -243,6 +245,16 @@ func (l *renewingLock) begin(ctx context.Context, token string, sent time.Time, 
 	if l.period == 0 || l.bug != "keeps the first period" {
 		l.period = cmp.Or(durationFrom("INTERVAL"), ttl/4)
 	}
+	switch l.bug {
+	case "rounds its period down":
+		l.period = (ttl / 3).Truncate(time.Second)
+	case "renews too late":
+		l.period = ttl * 12 / 10
+	case "renews only after a wait":
+		if !l.waits {
+			l.period = time.Hour
+		}
+	}
 	if l.bug != "keeps the stop signal" {
 		l.stop = make(chan struct{}, 1)
 	}
@@ -252,7 +264,10 @@ func (l *renewingLock) begin(ctx context.Context, token string, sent time.Time, 
 }
 
 func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time.Duration, stop chan struct{}) {
-	const script = ifOwner + "return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+	script := "return redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+	if l.bug != "renews for any owner" {
+		script = ifOwner + script
+	}
 	for {
 		select {
 		case <-stop:

@@ -43,8 +43,8 @@ type Judged struct {
 	// reentrant: the holder of a program's lock can acquire it again. For a lock in Go, a rule shows that.
 	reentrant bool
 
-	// watch is nil unless the lock is a program.
-	watch *renewalWatch
+	// choice is zero unless the lock is a program.
+	choice ttlChoice
 
 	// OnlyCrashes: only the first half of the promise no-orphan counts.
 	OnlyCrashes bool

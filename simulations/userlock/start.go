@@ -115,9 +115,18 @@ func (p *executable) follow(progress func(Finding), stop <-chan struct{}) {
 		case <-time.After(time.Second / 4):
 		}
 		if _, r, err := p.read(); err == nil && len(r.Findings) > 0 {
-			progress(Judged{Findings: r.Findings[len(r.Findings)-1:]}.printable().Last())
+			progress(r.currentStep())
 		}
 	}
+}
+
+// currentStep returns the step to show as progress. If a longer TTL slows the races down, that is only a title that says so.
+func (r results) currentStep() Finding {
+	f := Judged{Findings: []Finding{r.Last()}}.printable().Last()
+	if f.OnServer && r.Choice.isLonger() {
+		return Finding{Step: i18n.Sprintf("%s (the races take longer with a TTL of %s)", f.Race, r.Choice.TTL)}
+	}
+	return f
 }
 
 // outcome combines the report of a child process with the explanation of how it ended.
@@ -127,7 +136,7 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 		return outcome{}, err
 	}
 	o := outcome{results: r, ending: report.Ending}
-	o.Printed, o.reentrant, o.watch = p.lock.RealPaths(output), r.Reentrant, r.Watch
+	o.Printed, o.reentrant, o.choice = p.lock.RealPaths(output), r.Reentrant, r.Choice
 	switch {
 	case o.Remaining == 0:
 	case state.ExitCode() < 0: // killed, though not by the judge

@@ -9,92 +9,84 @@ import (
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
 )
 
-// renewalWatch describes the trial in which the judge waited for a program's first renewal.
-type renewalWatch struct {
-	Timeout       time.Duration // how long the judge was prepared to wait
-	Refused       bool          // the program didn't acquire the lock, so there was nothing to wait for
-	ConstantLease bool          // the program ignores the TTL that the judge asks for
+// flawClauses complete a sentence that begins with "With a TTL of 1s,".
+var flawClauses = map[ttlFlaw]string{
+	refusesTTL:       i18n.Mark("the lock could not be acquired"),
+	wrongLease:       i18n.Mark("the lease did not match the TTL"),
+	spins:            i18n.Mark("the watchdog sent commands without a pause"),
+	notRenewedInTime: i18n.Mark("the watchdog did not renew the lease in time"),
 }
 
-// ttlAdvice says when the verdict may be due to the judge's short TTL, and how to rule that out. Otherwise, it returns nil.
-func (c Conclusion) ttlAdvice() []string {
-	if c.onlyShortTTLBreaks() {
-		return []string{i18n.Text("Of the checks that ran, only the race short-ttl found a violation. It asks for a TTL below one second. " +
-			"A lock may refuse a TTL that is too short for it, by returning an error before it sends any command.")}
-	}
-	if c.watch == nil {
+// explainChoice says why the judge has chosen a longer TTL. It returns nil if it hasn't.
+func (c Conclusion) explainChoice() []string {
+	if !c.choice.isLonger() {
 		return nil
 	}
-	if c.missedWatchdogMatters() {
-		return []string{c.watch.whyUntested(), c.watch.remedy()}
+	sentences := []string{i18n.Sprintf("With a TTL of %s, %s, so the judge chose a TTL of %s.", leaseOfTest, i18n.Lookup(flawClauses[c.choice.Flaw]), c.choice.TTL)}
+	if c.Verdict == verdict.Holds {
+		sentences = append(sentences, i18n.Sprintf("This pass is valid only for a TTL of %s or more.", c.choice.TTL))
 	}
-	for _, f := range c.ServerRaces {
-		if suspicion := c.suspectTTL(f); suspicion != "" {
-			return []string{suspicion, c.watch.remedy()}
-		}
+	return sentences
+}
+
+// onlyShortTTLBreaks reports whether the lock has passed some checks, and no check but short-ttl has found a violation.
+func (c Conclusion) onlyShortTTLBreaks() bool {
+	passed := func(f Finding) bool { return f.Verdict == verdict.Holds }
+	elsewhere := func(f Finding) bool { return f.Race != races.ShortTTL.Name && c.isViolation(f) }
+	return len(c.Violations) > 0 && slices.ContainsFunc(c.Findings, passed) &&
+		!slices.ContainsFunc(slices.Concat(c.Violations, c.Findings), elsewhere)
+}
+
+// shortTTLAdvice says what the verdict means if onlyShortTTLBreaks.
+func (c Conclusion) shortTTLAdvice() []string {
+	passed := world.TTL
+	if c.RealTime != "" || c.choice.isLonger() {
+		passed = c.choice.TTL
+	}
+	sentences := []string{
+		i18n.Sprintf("This lock is unsafe with a short TTL. It passed with a TTL of %s, but failed the race short-ttl, which asks for less than a second.", passed),
+		i18n.Sprintf("Make it refuse any TTL that is too short for it (at least those below %s) by returning an error before it sends a command. "+
+			"Then judge it again.", max(c.choice.TTL, time.Second)),
+	}
+	if c.Reason != "" || c.Incomplete || c.lastExploration().Cause == cause.KnownUnsafe {
+		sentences = append(sentences, i18n.Text("Some checks did not run, so the lock may have worse bugs."))
+	}
+	return sentences
+}
+
+// missingWatchdogAdvice is for a program from which the judge saw no renewal, if the result may depend on that. Without
+// PROMISES, uses says it for a pass.
+func (c Conclusion) missingWatchdogAdvice() []string {
+	if c.choice.TTL == 0 || c.Renews != nil {
+		return nil
+	}
+	racesRefused := c.choice.Flaw == refusesTTL && c.obstacle == cause.RaceUntested
+	leaseRaised := c.choice.Flaw == wrongLease && slices.ContainsFunc(c.Violations, Finding.mayHaveMinimumLease)
+	switch {
+	case racesRefused || leaseRaised:
+		return []string{i18n.Sprintf("With a TTL of %s, %s. The judge chooses a longer TTL only for a working watchdog, "+
+			"so if the lock has a minimum TTL, give it a constant lease of at most %s in the adapter.", leaseOfTest, i18n.Lookup(flawClauses[c.choice.Flaw]), longestForAllRaces)}
+	case c.selected && c.Verdict == verdict.Holds, slices.ContainsFunc(c.Violations, Finding.losesLeaseUndisturbed):
+		return []string{i18n.Sprintf("%s.", c.sawNoRenewal())}
 	}
 	return nil
 }
 
-func (c Conclusion) onlyShortTTLBreaks() bool {
-	elsewhere := func(f Finding) bool { return f.Race != races.ShortTTL.Name && c.isViolation(f) }
-	return len(c.Violations) > 0 && !slices.ContainsFunc(slices.Concat(c.Violations, c.Findings), elsewhere)
+// sawNoRenewal returns a sentence without its full stop. The wait matters only for a program, because it takes real time.
+func (c Conclusion) sawNoRenewal() string {
+	if c.choice.Waited == 0 {
+		return i18n.Text("The judge saw no renewal")
+	}
+	return i18n.Sprintf("The judge saw no renewal within %s, so it tested no watchdog", c.choice.Waited.Truncate(time.Second))
 }
 
-// missedWatchdogMatters reports whether the judge saw no renewal from a program, and the result may depend on that.
-func (c Conclusion) missedWatchdogMatters() bool {
-	switch {
-	case c.Renews != nil:
-		return false
-	case c.Verdict == verdict.NotJudged:
-		return c.watch.Refused && c.obstacle == cause.RaceUntested
-	}
-	return c.Verdict == verdict.Holds || slices.ContainsFunc(c.Violations, Finding.losesLeaseUndisturbed)
-}
-
-// suspectTTL says what the short TTL may have caused in a program's race, or returns "". It leaves out the fixed sequences,
-// because a constant lease would hide the bugs that two-ttls finds.
-func (c Conclusion) suspectTTL(f Finding) string {
-	race, _ := races.Find(f.Race)
-	if c.watch.ConstantLease || race.Lease() != leaseOfTest || race.Sequence {
-		return ""
-	}
-	longWork, canKeepLease := c.longWork()
-	givesUp := c.Renews != nil && f.Race == longWork.Race && f.Verdict == verdict.Holds && f.hasEvent(trace.Told)
-	losesLease := givesUp || c.isViolation(f) && f.losesLeaseUndisturbed()
-	switch {
-	case losesLease && !canKeepLease:
-		return i18n.Sprintf("In the race %s, the lock may have lost its lease only because the judge chose a TTL of %s.", f.Race, leaseOfTest)
-	case c.isViolation(f) && f.mayHaveMinimumLease():
-		return i18n.Sprintf("In the race %s, the lease was longer than the TTL, perhaps only because the judge chose a TTL of %s.", f.Race, leaseOfTest)
-	}
-	return ""
-}
-
-// mayHaveMinimumLease reports whether a minimum lease can explain why a key outlived its holder. A minimum above secondTTL
-// would have been measured as a constant lease, so such a long lease has another cause, such as a wrong unit.
+// mayHaveMinimumLease reports whether a minimum lease can explain why a key outlived its holder in real time. A minimum
+// above secondTTL would have been measured as a constant lease, so such a long lease has another cause, such as a wrong unit.
 func (f Finding) mayHaveMinimumLease() bool {
 	last := f.conflict()
 	outlives := last.Conflict.Kind == trace.OutlivesOwner || last.Conflict.Kind == trace.HeldByDead
-	return outlives && last.Ends > 0 && last.Ends-last.At <= secondTTL
-}
-
-func (w renewalWatch) whyUntested() string {
-	switch {
-	case w.Refused:
-		return i18n.Sprintf("The judge could not acquire the lock with a TTL of %s, so if the lock has a watchdog, it was not tested.", leaseOfTest)
-	case w.ConstantLease:
-		return i18n.Sprintf("The judge waited %s for a renewal. If the lock has a watchdog, it was not tested.", w.Timeout)
-	}
-	return i18n.Sprintf("The judge chose a TTL of %s and waited only %s for a renewal. If the lock has a watchdog, it was not tested.", leaseOfTest, w.Timeout)
-}
-
-func (w renewalWatch) remedy() string {
-	if w.ConstantLease {
-		return i18n.Sprintf("To test a watchdog, make sure that the lease is longer than the renewal interval, but at most %s.", longestForAllRaces)
-	}
-	return i18n.Sprintf("If the lock isn't meant for such a short TTL, let its lease and any renewal interval follow the TTL. "+
-		"Or give it a short, constant lease in the adapter: longer than that interval, but at most %s.", longestForAllRaces)
+	return f.OnServer && outlives && last.Ends > 0 && last.Ends-last.At <= secondTTL
 }

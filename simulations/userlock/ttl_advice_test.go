@@ -1,23 +1,17 @@
 package userlock
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
-)
-
-const (
-	blamesLostLease  = "may have lost its lease only because the judge chose a TTL of 1s"
-	blamesLongLease  = "longer than the TTL, perhaps only because the judge chose a TTL of 1s"
-	suggestsConstant = "constant lease in the adapter"
 )
 
 // realTimeRace returns the result of a race that breaks the given promise, or passes if that is "".
@@ -29,101 +23,87 @@ func realTimeRace(name string, broken judge.Invariant, events ...trace.Event) Fi
 	return f
 }
 
-func TestAdviceBlamesTheTTLOnlyIfItCanBeTheCause(t *testing.T) {
-	expires := func(race string, earlier ...trace.Event) Finding {
-		return realTimeRace(race, judge.Exclusion, append(earlier, trace.Event{Kind: trace.LeaseEnded})...)
+func expiresIn(race string) Finding {
+	return realTimeRace(race, judge.Exclusion, trace.Event{Kind: trace.LeaseEnded})
+}
+
+func adviceOf(c Conclusion) string { return strings.Join(c.Guidance, "\n") }
+
+// concludeWith concludes about a program in real time, or about a lock in Go if the choice is zero.
+func concludeWith(choice ttlChoice, renews bool, findings ...Finding) Conclusion {
+	j := Judged{Promises: []judge.Invariant{judge.OwnerOnly, judge.NoOrphan, judge.Exclusion}, Findings: findings, choice: choice}
+	if renews {
+		j.Renews = []string{"TryLock"}
 	}
-	lasts := func(race string, lease time.Duration) Finding {
-		return realTimeRace(race, judge.NoOrphan, trace.Event{Kind: trace.Crashed, Ends: lease, Conflict: trace.Conflict{Kind: trace.OutlivesOwner}})
+	if choice.TTL > 0 {
+		j.RealTime = "it has its own clock"
 	}
-	misdelete, keepsLease := realTimeRace("misdelete", judge.OwnerOnly), realTimeRace("long-work", "")
-	program, constant := &renewalWatch{}, &renewalWatch{ConstantLease: true}
+	return j.Conclude(Lock{})
+}
+
+func TestAdviceNamesTheTTLOnlyIfALongerOneWorks(t *testing.T) {
+	for flaw := refusesTTL; flaw <= notRenewedInTime; flaw++ {
+		require.NotEmpty(t, flawClauses[flaw])
+		for _, f := range []Finding{realTimeRace("long-work", ""), expiresIn("long-work")} {
+			advice := adviceOf(concludeWith(ttlChoice{TTL: 3 * time.Second, Flaw: flaw}, true, f))
+			require.Contains(t, advice, "With a TTL of 1s, "+flawClauses[flaw]+", so the judge chose a TTL of 3s.")
+			require.Equal(t, f.Verdict == verdict.Holds, strings.Contains(advice, "valid only for a TTL of 3s or more"))
+			require.NotContains(t, adviceOf(concludeWith(ttlChoice{TTL: time.Second, Flaw: flaw}, true, f)), "TTL")
+		}
+	}
+}
+
+func TestAdviceIfOnlyShortTTLBreaks(t *testing.T) {
+	short, passes := expiresIn("short-ttl"), realTimeRace("overrun", "")
+	for want, choice := range map[string]ttlChoice{
+		`passed with a TTL of 10s.*\n.*below 1s`: {},
+		`passed with a TTL of 1s.*\n.*below 1s`:  {TTL: time.Second},
+		`passed with a TTL of 3s.*\n.*below 3s`:  {TTL: 3 * time.Second, Flaw: spins},
+	} {
+		c := concludeWith(choice, true, passes, short, realTimeRace("stop-the-world", judge.Fenced))
+		require.Equal(t, verdict.Broken, c.Verdict)
+		require.Regexp(t, want, adviceOf(c))
+		require.NotRegexp(t, "Do not use|Stage 5|did not run", adviceOf(c))
+		require.Empty(t, c.Solution(short))
+
+		skipped := Finding{Race: "misdelete", OnServer: true, Verdict: verdict.NotJudged, Reason: "no server"}
+		require.Contains(t, adviceOf(concludeWith(choice, true, passes, short, skipped)), "Some checks did not run")
+
+		for _, others := range [][]Finding{nil, {passes, expiresIn("long-work")}, {passes, realTimeRace("misdelete", judge.OwnerOnly)}} {
+			advice := adviceOf(concludeWith(choice, true, append(others, short)...))
+			require.Contains(t, advice, "Do not use")
+			require.NotContains(t, advice, "It passed")
+		}
+	}
+}
+
+func TestAdviceForAProgramWithoutRenewals(t *testing.T) {
+	lasts := func(lease time.Duration) Finding {
+		return realTimeRace("crash-before-expire", judge.NoOrphan, trace.Event{Kind: trace.Crashed, Ends: lease, Conflict: trace.Conflict{Kind: trace.OutlivesOwner}})
+	}
+	untested := Finding{Race: "misdelete", OnServer: true, Verdict: verdict.NotJudged, Cause: cause.RaceUntested, Reason: "refused"}
 	for name, test := range map[string]struct {
-		watch    *renewalWatch
-		findings []Finding
-		want     string // "": no advice about the TTL
+		flaw    ttlFlaw
+		finding Finding
+		want    string // in the only paragraph about renewal; "": there is none
 	}{
-		"a correct lock":           {program, []Finding{keepsLease}, ""},
-		"another bug":              {program, []Finding{misdelete}, ""},
-		"a lost lease":             {program, []Finding{expires("overrun"), expires("short-ttl")}, blamesLostLease},
-		"a loss and another bug":   {program, []Finding{misdelete, expires("overrun")}, "In the race overrun,"},
-		"a reported loss":          {program, []Finding{realTimeRace("long-work", "", trace.Event{Kind: trace.Told})}, blamesLostLease},
-		"a loss after a pause":     {program, []Finding{expires("overrun", trace.Event{Kind: trace.Stopped})}, ""},
-		"a loss after a fault":     {program, []Finding{expires("overrun", trace.Event{Kind: trace.Lost})}, ""},
-		"a loss with a long TTL":   {program, []Finding{expires("wait-limit")}, ""},
-		"a loss on the second use": {program, []Finding{keepsLease, expires("second-use")}, ""},
-		"a constant lease":         {constant, []Finding{expires("overrun")}, ""},
-		"a lock in Go":             {nil, []Finding{expires("overrun")}, ""},
-		"a minimum lease":          {program, []Finding{keepsLease, lasts("crash-before-expire", 3*time.Second)}, blamesLongLease},
-		"a wrong unit":             {program, []Finding{lasts("crash-before-expire", 1000*time.Second)}, ""},
-		"no expiry":                {program, []Finding{lasts("crash-before-expire", 0)}, ""},
-		"an inherited TTL":         {program, []Finding{lasts("two-ttls", 10*time.Second)}, ""},
-		"short-ttl in a program":   {program, []Finding{keepsLease, expires("short-ttl")}, "only the race short-ttl"},
-		"short-ttl in Go":          {nil, []Finding{expires("short-ttl"), realTimeRace("stop-the-world", judge.Fenced)}, "only the race short-ttl"},
-		"short-ttl and a bug":      {nil, []Finding{expires("short-ttl"), misdelete}, ""},
-		"short-ttl and long-work":  {nil, []Finding{expires("short-ttl"), expires("long-work")}, ""},
+		"a pass":          {notRenewedInTime, realTimeRace("long-work", ""), "no renewal within 2s"},
+		"a lost lease":    {notRenewedInTime, expiresIn("long-work"), "no renewal within 2s"},
+		"another bug":     {notRenewedInTime, realTimeRace("misdelete", judge.OwnerOnly), ""},
+		"a refusal":       {refusesTTL, untested, "constant lease"},
+		"a minimum lease": {wrongLease, lasts(3 * time.Second), "constant lease"},
+		"a wrong unit":    {wrongLease, lasts(1000 * time.Second), ""},
+		"no expiry":       {wrongLease, lasts(0), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			promises := []judge.Invariant{judge.OwnerOnly, judge.NoOrphan, judge.Exclusion}
-			c := Judged{Promises: promises, Renews: []string{"TryLock"}, Findings: test.findings, watch: test.watch}.Conclude(Lock{})
-			require.Equal(t, test.want == "", c.ttlAdvice() == nil, c.Guidance)
-			require.Contains(t, strings.Join(c.Guidance, " "), test.want)
-		})
-	}
-}
-
-func TestAdviceSaysThatAWatchdogWasNotTested(t *testing.T) {
-	for want, watch := range map[string]renewalWatch{
-		"a TTL of 1s and waited only 2s": {Timeout: 2 * time.Second},
-		"The judge waited 30s":           {Timeout: 30 * time.Second, ConstantLease: true},
-		"could not acquire the lock":     {Timeout: 2 * time.Second, Refused: true},
-	} {
-		c := Judged{Findings: []Finding{realTimeRace("long-work", "")}, watch: &watch}.Conclude(Lock{})
-		advice := strings.Join(c.Guidance, " ")
-		require.Contains(t, advice, want)
-		require.Contains(t, advice, "has a watchdog, it was not tested")
-		require.Equal(t, !watch.ConstantLease, strings.Contains(advice, suggestsConstant), advice)
-	}
-}
-
-func TestAdviceForABrokenProgramWithoutRenewals(t *testing.T) {
-	adviceFor := func(findings ...Finding) string {
-		promises := []judge.Invariant{judge.OwnerOnly, judge.Told}
-		c := Judged{Promises: promises, Findings: findings, watch: &renewalWatch{Timeout: 2 * time.Second}}.Conclude(Lock{})
-		require.Equal(t, verdict.Broken, c.Verdict)
-		return strings.Join(c.ttlAdvice(), " ")
-	}
-	require.Contains(t, adviceFor(realTimeRace("long-work", judge.Told, trace.Event{Kind: trace.LeaseEnded})), "waited only 2s")
-	reportsExpiry := realTimeRace("long-work", "", trace.Event{Kind: trace.Told})
-	require.Empty(t, adviceFor(reportsExpiry, realTimeRace("misdelete", judge.OwnerOnly)), "the TTL is no excuse for that bug")
-}
-
-// A case without advice is the previous case after following its advice.
-func TestAdviceForProgramsThatDoNotScaleDown(t *testing.T) {
-	testlevel.Long(t)
-	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
-	for _, test := range []struct {
-		settings, race string
-		verdict        verdict.Verdict
-		advice         string
-	}{
-		{"INTERVAL=1300ms", "overrun", verdict.Broken, blamesLostLease},
-		{"INTERVAL=1300ms LEASE=3s", "overrun", verdict.Holds, ""},
-		{"MIN_LEASE=3s", "crash-before-expire", verdict.Broken, blamesLongLease},
-		{"MIN_LEASE=3s LEASE=3s", "crash-before-expire", verdict.Holds, ""},
-		{"INTERVAL=1h", "misdelete", verdict.Holds, "a TTL of 1s and waited only 2s"},
-		{"INTERVAL=1h LEASE=2s", "misdelete", verdict.Holds, "The judge waited 3s"},
-		{"REFUSE_UNDER=3s", "misdelete", verdict.NotJudged, "could not acquire the lock with a TTL of 1s"},
-	} {
-		t.Run(test.settings, func(t *testing.T) {
-			setVariables(t, test.settings)
-			lock := programWith(t, renewingPrefix)
-			lock.Race = test.race
-			c := concludeLock(t, lock)
-			advice := strings.Join(c.ttlAdvice(), " ")
-			require.Equal(t, test.verdict, c.Verdict, "%s%s", c.Reason, c.Last().Story)
-			require.Equal(t, test.advice == "", advice == "", advice)
-			require.Contains(t, advice, test.advice)
+			c := concludeWith(ttlChoice{TTL: time.Second, Flaw: test.flaw, Waited: 2 * time.Second}, false, test.finding)
+			paragraphs := regexp.MustCompile(`.*(renew|watchdog).*`).FindAllString(adviceOf(c), -1)
+			if test.want == "" {
+				require.Empty(t, paragraphs)
+				return
+			}
+			require.Len(t, paragraphs, 1)
+			require.Contains(t, paragraphs[0], test.want)
 		})
 	}
 }

@@ -6,6 +6,7 @@
 //
 // In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
 // explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.
+// choose_ttl.go finds a TTL that suits a program's watchdog, and own_server.go provides a program's servers.
 // clarify.go corrects findings that would hide their cause. handler_steps.go judges an exercise of the ticket shop instead.
 // The comment of Lock.Run lists what is tried more than once.
 //
@@ -58,10 +59,13 @@
 //     tries every interleaving without a fault, and only some with one. If that is still too much, the lock is not judged.
 //   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
 //     failed renewal.
+//   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
+//     that, so if your callers don't repeat Unlock, give them a new object for each acquisition.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock.
 //   - The race renewal-hangs catches a watchdog that reports a loss only after its renewal returns. It asks for a TTL of
-//     3 s, and is skipped if the lock refuses that. A program's renewal hangs for at least a whole lease, even a constant
+//     3 s, or 10 s if the judge has chosen that for a program, and is skipped if the lock refuses the TTL.
+//     A program's renewal hangs for at least a whole lease, even a constant
 //     one of up to 10 s, unless its own client gives up first. With LOCK=, the renewal fails after the simulated read
 //     timeout, so the race is skipped for a constant lease and can miss the bug if the lock lengthens the lease. To get
 //     this check, let the lease follow the TTL. The simulated client doesn't set ContextTimeoutEnabled, so a deadline on
@@ -170,6 +174,9 @@ func (l Lock) name() string { return cmp.Or(commands.ProgramName(l.Program), l.F
 
 // needsBuild is false if the running executable can judge the lock.
 func (l Lock) needsBuild() bool { return l.Test == "" && l.Program == "" }
+
+// usesRedisURL reports whether races run on the user's own server.
+func (l Lock) usesRedisURL() bool { return os.Getenv("REDIS_URL") != "" && !l.Offline }
 
 // argument returns how the user names the lock in a command.
 func (l Lock) argument() string {
@@ -284,7 +291,7 @@ func (l Lock) patience() time.Duration {
 		return l.Patience
 	case l.Checklist != nil:
 		return standin.UsualPatience
-	case os.Getenv("REDIS_URL") != "" && !l.Offline: // races on a server run in real time
+	case l.usesRedisURL(): // races on a server run in real time
 		return 2 * time.Minute
 	}
 	return 3 * time.Second // rules that hang would otherwise take most of the time

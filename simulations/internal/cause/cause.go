@@ -74,6 +74,7 @@ const (
 	Killed           Cause = "killed"             // by the operating system
 	RaceUntested     Cause = "race-untested"      // a race has ended before it has tested the lock
 	ServerFailed     Cause = "server-failed"      // a real server is too slow, does not answer, or refuses a command
+	Floods           Cause = "floods"             // the lock sends so many commands that a run in real time falls behind
 	JudgeFailed      Cause = "judge-failed"       // the lab's own code has called t.Fatal
 	SkippedSteps     Cause = "skipped-steps"      // the process has ended too often
 	TooManySchedules Cause = "too-many-schedules" // for the limits of the exploration
