@@ -171,7 +171,7 @@ func (p *executable) explainFatal(ending parent.Ending) exit {
 var (
 	fatalLine    = regexp.MustCompile(`(?m)^(panic: |fatal error: ).*$`)
 	subscription = regexp.MustCompile(`go-redis/v9\.\(\*(PubSub|channel)\)`)
-	failLine     = regexp.MustCompile(`(?m)^--- FAIL: `)
+	failLine     = regexp.MustCompile(`--- FAIL: `) // the lock's output before it may lack a newline
 	logLine      = regexp.MustCompile(`(?m)^ +\S+\.go:\d+: (.+)$`)
 	runnerLine   = regexp.MustCompile(`(?m)^(runtime: | *--- FAIL: ).*\n`) // printed before a fatal line
 )

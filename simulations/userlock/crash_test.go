@@ -26,10 +26,10 @@ import (
 
 // A failure of the judge's own test says nothing about the lock, whatever the test is called.
 func TestExplainAFailedTest(t *testing.T) {
-	for _, test := range []string{"TestJudge", "TestLock"} {
+	for test, output := range map[string]string{"TestJudge": "printed\n", "TestLock": "no newline"} {
 		for want, lock := range map[cause.Cause]Lock{cause.JudgeFailed: {}, cause.Irreproducible: {Checklist: &Checklist{}}} {
-			printed, e := (&executable{named: lock}).explainExit(parent.Ending{}, "printed\n--- FAIL: "+test+" (0.00s)\n")
-			require.Equal(t, "printed\n", printed)
+			printed, e := (&executable{named: lock}).explainExit(parent.Ending{}, output+"--- FAIL: "+test+" (0.00s)\n")
+			require.Equal(t, output, printed)
 			require.Equal(t, want, e.cause)
 			require.NotEmpty(t, e.reason)
 			require.False(t, e.crashed())
