@@ -96,7 +96,7 @@
 //
 // If a program has a watchdog, runs all its races in real time, or refuses a TTL of one second, the judge takes the first
 // of 1, 3 and 10 seconds with which the watchdog works. That means that the lock sets the expected lease, extends it
-// before seven eighths of it have passed, and sends at most 100 commands per second. If none works, it keeps one second,
+// before seven eighths of it have passed, and sends at most 40 commands per second. If none works, it keeps one second,
 // as it does for a lock without a watchdog. It leaves out a TTL whose lease would be longer than ten seconds. The race
 // short-ttl always asks for less than a second. Each TTL is tried once, so a very busy machine can change the choice.
 //

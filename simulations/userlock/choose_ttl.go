@@ -34,8 +34,9 @@ const (
 	notRenewedInTime
 )
 
-// floodRate is the number of commands per second above which a watchdog counts as spinning.
-const floodRate = 100
+// spinRate is the number of commands per second above which a watchdog counts as spinning. It is low because a busy
+// machine slows such a loop down.
+const spinRate = 40
 
 // findWatchdog also chooses the TTL for the races in real time.
 func (p *program) findWatchdog() {
@@ -158,7 +159,7 @@ func (p *program) watchRenewals(lease time.Duration, observer redis.UniversalCli
 		left := observer.PTTL(context.Background(), p.results.Key).Val()
 		extended := left > 0 && elapsed+left > lease+lease/8 // a renewal right after the acquisition gains nothing
 		switch {
-		case float64(commands) > floodRate*max(elapsed.Seconds(), 1):
+		case float64(commands) > spinRate*max(elapsed.Seconds(), 1):
 			return renewal, spins
 		case extended && elapsed >= shortestWatch:
 			return renewal, noFlaw

@@ -28,7 +28,7 @@ func (p *program) startServer() *realredis.Redis {
 	return &realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}
 }
 
-// hasServer reports whether races can run in real time.
+// hasServer reports whether races can run in real time. Without REDIS_URL, it starts a server to find out.
 func (p *program) hasServer() bool { return p.usesRedisURL() || p.startServer() != nil }
 
 // serverForTrial returns an empty server, or nil if a trial should use the embedded Redis. If the simulation has failed,

@@ -4,10 +4,12 @@ import (
 	"errors"
 	"time"
 
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -61,6 +63,9 @@ func (s *session) serverStep(server realredis.Redis, race races.Race, place stri
 		return report
 	}
 	return step{Finding{Step: race.Name + place, Race: race.Name, OnServer: true}, func(f Finding) Finding {
+		if choice := s.results.Choice; s.Race != "" && choice.isLonger() { // a replay prints no advice
+			f.Message = drawing.Fill(markdown.Width-4, choice.sentence()) + "\n"
+		}
 		found := f.with(play())
 		if traits.Renews != nil && mayBeLateRenewal(found, race) {
 			found = f.with(play())
@@ -71,7 +76,8 @@ func (s *session) serverStep(server realredis.Redis, race races.Race, place stri
 
 // floods reports whether the lock's own commands explain why a run fell behind.
 func (s *session) floods(run verdict.Report) bool {
-	endless := Finding{Run: &run}.conflict().Conflict.Kind == trace.EndlessCall && run.Trace.Commands() > floodRate
+	const manyCommands = 100 // with fewer, an endless call is one that hangs
+	endless := Finding{Run: &run}.conflict().Conflict.Kind == trace.EndlessCall && run.Trace.Commands() > manyCommands
 	alwaysSpins := s.results.Choice.Flaw == spins && !s.results.Choice.isLonger()
 	return endless || alwaysSpins
 }

@@ -20,12 +20,17 @@ var flawClauses = map[ttlFlaw]string{
 	notRenewedInTime: i18n.Mark("the watchdog did not renew the lease in time"),
 }
 
-// explainChoice says why the judge has chosen a longer TTL. It returns nil if it hasn't.
+// sentence says why the judge has chosen a longer TTL.
+func (c ttlChoice) sentence() string {
+	return i18n.Sprintf("With a TTL of %s, %s, so the judge chose a TTL of %s.", leaseOfTest, i18n.Lookup(flawClauses[c.Flaw]), c.TTL)
+}
+
+// explainChoice returns the advice about a longer TTL, or nil if the judge hasn't chosen one.
 func (c Conclusion) explainChoice() []string {
 	if !c.choice.isLonger() {
 		return nil
 	}
-	sentences := []string{i18n.Sprintf("With a TTL of %s, %s, so the judge chose a TTL of %s.", leaseOfTest, i18n.Lookup(flawClauses[c.choice.Flaw]), c.choice.TTL)}
+	sentences := []string{c.choice.sentence()}
 	if c.Verdict == verdict.Holds {
 		sentences = append(sentences, i18n.Sprintf("This pass is valid only for a TTL of %s or more.", c.choice.TTL))
 	}
@@ -48,7 +53,7 @@ func (c Conclusion) shortTTLAdvice() []string {
 	}
 	sentences := []string{
 		i18n.Sprintf("This lock is unsafe with a short TTL. It passed with a TTL of %s, but failed the race short-ttl, which asks for less than a second.", passed),
-		i18n.Sprintf("Make it refuse any TTL that is too short for it (at least those below %s) by returning an error before it sends a command. "+
+		i18n.Sprintf("Make it refuse a TTL below %s, and any other that it can't handle: return an error before sending a command. "+
 			"Then judge it again.", max(c.choice.TTL, time.Second)),
 	}
 	if c.Reason != "" || c.Incomplete || c.lastExploration().Cause == cause.KnownUnsafe {
@@ -57,8 +62,8 @@ func (c Conclusion) shortTTLAdvice() []string {
 	return sentences
 }
 
-// missingWatchdogAdvice is for a program from which the judge saw no renewal, if the result may depend on that. Without
-// PROMISES, uses says it for a pass.
+// missingWatchdogAdvice is for a program from which the judge saw no renewal, if the result may depend on that. For a
+// pass without PROMISES, Conclusion.uses already says so.
 func (c Conclusion) missingWatchdogAdvice() []string {
 	if c.choice.TTL == 0 || c.Renews != nil {
 		return nil
