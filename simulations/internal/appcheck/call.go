@@ -155,6 +155,6 @@ func (x *execution) isOtherSystem() bool {
 
 const (
 	callNotMade      = "not sent: its context has ended"
-	failsAfterEffect = "the call fails, although it had its effect"
+	failsAfterEffect = "gets an error, but the call took effect"
 	blockedEffect    = "a function that was passed to Call or OnCrash sleeps, waits or sends a command; do that before Call, or in a process"
 )

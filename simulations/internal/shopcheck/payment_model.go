@@ -54,7 +54,7 @@ func (p *provider) Pay(ctx context.Context, payment shop.Payment, key string) er
 		appcheck.StepResult(ctx, i18n.Sprintf("paid %d", payment.Amount))
 	}, nil)
 	if err == nil && time.Now().Before(p.silentUntil) {
-		appcheck.Note(ctx, i18n.Text("the call fails, although it had its effect"))
+		appcheck.Note(ctx, i18n.Text("gets an error, but the call took effect"))
 		awaitTimeout(ctx)
 		return errOutage
 	}

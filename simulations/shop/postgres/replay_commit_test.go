@@ -20,7 +20,7 @@ import (
 )
 
 // failsAfterEffect follows a commit in the model's trace if its reply is lost.
-const failsAfterEffect = "the call fails, although it had its effect"
+const failsAfterEffect = "gets an error, but the call took effect"
 
 var errBroken = errors.New("the connection to PostgreSQL is broken")
 
