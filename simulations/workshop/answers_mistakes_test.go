@@ -159,7 +159,7 @@ var mistaken = []answer{
 		},
 	},
 	{
-		exercise: 3, name: "a forgotten return before DEL", breaks: "the contract", advice: "including the one that runs the command",
+		exercise: 3, name: "a forgotten return before DEL", breaks: "the contract", advice: "return 1 at the end of the path",
 		story: "redis: nil",
 		edits: []edit{
 			{"// TODO: one script instead of GET, compare, DEL.", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()"},

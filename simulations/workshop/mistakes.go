@@ -66,8 +66,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 			"If your code already does that, look at how it reads the renewal's reply.")
 	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. " +
-			"Every path through the script must return a number, including the one that runs the command: " +
-			"write return redis.call(...) there, and return 0 on the others.")
+			"Every path through the script must return a number: " +
+			"write return 1 at the end of the path that changes the key, and return 0 on the others.")
 	case f.Cause == cause.ReturnsNil:
 		return i18n.Text("go-redis reports a nil reply as the error redis.Nil. Check for it with errors.Is(err, redis.Nil).")
 	case f.Verdict != verdict.Broken:
