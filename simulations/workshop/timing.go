@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -20,7 +21,7 @@ func timingMistake(f userlock.Finding) string {
 	run := f.Run.Trace
 	switch end := run[len(run)-1]; {
 	case end.Conflict.Kind == trace.FreeTooLong && end.Against > 0:
-		return missedRelease(run, end.Against-1)
+		return cmp.Or(differentChannels(run), missedRelease(run, end.Against-1))
 	case end.Conflict.Kind == trace.LossNotReported && end.Kind == trace.LeaseEnded:
 		return unnoticedExpiry(run[:len(run)-1], end)
 	}
@@ -63,6 +64,28 @@ func renewsForMilliseconds(f userlock.Finding) bool {
 	return f.Run != nil && slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool {
 		return e.Kind == trace.Carried && e.DoingOf(e.Actor) == trace.Working && (e.Ends-e.At).Round(time.Millisecond) == f.Lease/1000
 	})
+}
+
+// differentChannels names both channels if no message of the run went to a channel that a process subscribed to.
+// Otherwise, it returns "".
+func differentChannels(run trace.Trace) string {
+	var published, subscribed []string
+	for _, e := range run {
+		for _, c := range append([]trace.Command{e.Command}, e.Command.Transaction...) {
+			switch {
+			case c.Name == "publish" && len(c.Args) > 0:
+				published = append(published, c.Args[0])
+			case c.Name == "subscribe":
+				subscribed = append(subscribed, c.Args...)
+			}
+		}
+	}
+	isSubscribed := func(channel string) bool { return slices.Contains(subscribed, channel) }
+	if len(published) == 0 || len(subscribed) == 0 || slices.ContainsFunc(published, isSubscribed) {
+		return ""
+	}
+	return i18n.Sprintf("The holder published to `%q`, but the waiter subscribed to `%q`. Use the same channel name in Lock and Unlock.",
+		published[0], subscribed[0])
 }
 
 // missedRelease explains why the last message woke no waiter. The event at index freed has made the lock free.

@@ -112,7 +112,6 @@ func TestMissedReleaseIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 	requireSilence(t, run, map[string]func(trace.Trace){
 		"no message":            func(r trace.Trace) { r[2] = r[1] },
 		"a message too early":   func(r trace.Trace) { r[0], r[2] = r[2], r[1] },
-		"another channel":       func(r trace.Trace) { r[3].Command.Args = []string{"other"} },
 		"subscribed in time":    func(r trace.Trace) { r[0] = r[3]; r[3] = r[4] },
 		"never confirmed":       func(r trace.Trace) { r[3].Command.Reply.Text = string(trace.Delayed) },
 		"the message arrived":   func(r trace.Trace) { r[2].Command.Reply.Text = "1" },
@@ -124,6 +123,25 @@ func TestMissedReleaseIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 		run[4] = trace.Event{Kind: trace.Carried, Actor: "B", Command: trace.Command{Name: name}}
 		require.Contains(t, mistakeIn(run), unconfirmed, "%s is no attempt to acquire the lock", name)
 	}
+}
+
+func TestDifferentChannelsAreNamedOnlyIfTheRunShowsThem(t *testing.T) {
+	command := func(name string, args ...string) trace.Command { return trace.Command{Name: name, Args: args} }
+	run := trace.Trace{
+		{Kind: trace.Subscribed, Actor: "B", Command: command("subscribe", "free")},
+		{Kind: trace.Carried, Actor: "A"},
+		{Kind: trace.Published, Actor: "A", Command: command("publish", "released", "free")},
+		{Kind: trace.StillFree, Conflict: trace.Conflict{Kind: trace.FreeTooLong}, Against: 2},
+	}
+	require.Contains(t, mistakeIn(run), "published to `\"released\"`, but the waiter subscribed to `\"free\"`")
+	requireSilence(t, run, map[string]func(trace.Trace){
+		"no message":          func(r trace.Trace) { r[2] = r[1] },
+		"no subscription":     func(r trace.Trace) { r[0] = r[1] },
+		"one of two channels": func(r trace.Trace) { r[0].Command = command("subscribe", "free", "released") },
+		"one of two messages": func(r trace.Trace) { r[1].Command = command("publish", "free", "") },
+		"a pattern":           func(r trace.Trace) { r[0].Command = command("psubscribe", "rel*") },
+		"another conflict":    func(r trace.Trace) { r[3].Conflict.Kind = trace.WaitTooLong },
+	})
 }
 
 func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
