@@ -54,6 +54,7 @@ type line struct {
 	endsCall      bool
 	sendsDuration bool // an argument of the command is a time.Duration
 	scriptNil     bool // the command is a script, and its reply is nil
+	scriptZero    bool // the command is a script, and its reply is 0
 	unsuccessful  bool // the command has failed, or its reply says that it did nothing
 	returnsNil    bool // the call returns redis.Nil, which may be wrapped in any way
 	parsesOK      bool // the call has failed to parse the reply OK as a bool or a number
@@ -192,11 +193,14 @@ func (t *transcript) allSucceeded() bool {
 	return !slices.ContainsFunc(t.lines, func(l line) bool { return l.unsuccessful })
 }
 
-// endsWithScriptNil reports whether the last line is a script that has replied nil.
-func (t *transcript) endsWithScriptNil() bool {
+// last returns the latest line, or an empty one if there is none.
+func (t *transcript) last() line {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return len(t.lines) > 0 && t.lines[len(t.lines)-1].scriptNil
+	if len(t.lines) == 0 {
+		return line{}
+	}
+	return t.lines[len(t.lines)-1]
 }
 
 // recordCommands adds the commands of a client to the transcript; if names are given, only these commands.
@@ -218,6 +222,7 @@ func (t *transcript) recordCommands(process string, client redis.UniversalClient
 					text:          text,
 					sendsDuration: slices.ContainsFunc(cmd.Args(), func(arg any) bool { _, is := arg.(time.Duration); return is }),
 					scriptNil:     strings.HasPrefix(cmd.Name(), "eval") && errors.Is(result, redis.Nil),
+					scriptZero:    strings.HasPrefix(cmd.Name(), "eval") && describeReply(cmd, result) == "0",
 					unsuccessful:  isUnsuccessful(cmd, result),
 				})
 			}

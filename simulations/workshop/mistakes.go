@@ -99,6 +99,16 @@ func (e Exercise) deniedRelease(f userlock.Finding) string {
 		"Look at the release's return value, which must be the number of deleted keys, and at how Unlock reads it.")
 }
 
+// deniedRenewal says where to look if a renewal has replied 0 to the lock's owner, or returns "".
+func (e Exercise) deniedRenewal(f userlock.Finding) string {
+	denied := f.Cause == cause.DeniesRenewal || f.Run != nil && expiredAfterZero(f.Run.Trace)
+	if !denied || !slices.Contains(e.methods, contextMethod) {
+		return ""
+	}
+	return i18n.Text("The renewal replied 0 although the key still had the holder's token. " +
+		"Check that the script compares the right key with the right token, and that it returns the result of PEXPIRE if they match.")
+}
+
 // luaIn returns the Lua code of a file without its comments. In a Go file, these are the strings that look like a script.
 func luaIn(name string, text []byte) (lua string) {
 	if filepath.Ext(name) == ".lua" {

@@ -63,7 +63,7 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 	}
 	judged.Crash = cmp.Or(judged.Crash, crashSentence(judged.Last()))
 	last := judged.Last()
-	judged.Advice = cmp.Or(e.deniedRelease(last), commonMistake(files, last), timingMistake(last), e.slowWaiter(last))
+	judged.Advice = cmp.Or(e.deniedRelease(last), commonMistake(files, last), e.deniedRenewal(last), timingMistake(last), e.slowWaiter(last))
 	if busy := last.Cause == cause.Busy; busy || judged.Crash != "" {
 		judged.Advice = e.missingUnlock(files, busy)
 	}

@@ -3,6 +3,7 @@ package workshop
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"redislocklab/simulations/internal/cause"
@@ -64,6 +65,15 @@ func renewsForMilliseconds(f userlock.Finding) bool {
 	return f.Run != nil && slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool {
 		return e.Kind == trace.Carried && e.DoingOf(e.Actor) == trace.Working && (e.Ends-e.At).Round(time.Millisecond) == f.Lease/1000
 	})
+}
+
+// expiredAfterZero reports whether a working holder's script replied 0 without extending its lease, which then expired.
+func expiredAfterZero(run trace.Trace) bool {
+	zero := slices.IndexFunc(run, func(e trace.Event) bool {
+		byOwner := e.Actor == e.Owner && e.DoingOf(e.Actor) == trace.Working
+		return byOwner && e.Kind == trace.Carried && strings.HasPrefix(e.Command.Name, "eval") && e.Command.Reply.Text == "0"
+	})
+	return zero > 0 && run[zero].Ends == run[zero-1].Ends && run[zero:].Has(trace.LeaseEnded)
 }
 
 // differentChannels names both channels if no message of the run went to a channel that a process subscribed to.

@@ -99,6 +99,7 @@ const (
 	LateCancel       Cause = "late-cancel"        // renewals fail at once, and Context outlasts the lease
 	NoRenewal        Cause = "no-renewal"         // the holder has sent nothing since it acquired the lock
 	TimerNotMoved    Cause = "timer-not-moved"    // every renewal has succeeded, but Context is cancelled after the first lease
+	DeniesRenewal    Cause = "denies-renewal"     // a renewal script has replied 0, but the key still has the holder's token
 	DeniesRelease    Cause = "denies-release"     // Unlock has deleted the key and returned ErrNotHeld
 	StillHeld        Cause = "still-held"         // Unlock has returned ErrNotHeld, and the next TryLock ErrHeld
 	LeftBehind       Cause = "left-behind"        // Lock has returned an error, but its key is still there
