@@ -177,6 +177,7 @@ func (s Situation) program(h Handler) appcheck.Program {
 	}
 	return func(run *appcheck.Run) {
 		db := &database{row: stockRow{stock: s.Stock}, uniqueKey: s.UniqueKey, locks: map[string]*transaction{}}
+		db.open = map[string]*transaction{}
 		db.commitsFail = s.Bounds.Kinds&faults.KindFailedCall != 0
 		if h.StockInRedis {
 			run.Redis().Set(context.Background(), shop.StockKey, s.Stock, 0)
@@ -189,7 +190,7 @@ func (s Situation) program(h Handler) appcheck.Program {
 					client.AddHook(failUntil(time.Now().Add(s.Outage)))
 				}
 				time.Sleep(request.Arrives)
-				errs[i] = buy(ctx, client, session{db: db, delay: &request.Works}, request.Order)
+				errs[i] = buy(ctx, client, session{db: db, process: string(rune('A' + i)), delay: &request.Works}, request.Order)
 				confirmed[i] = errs[i] == nil
 			})
 		}
@@ -202,7 +203,7 @@ func (s Situation) program(h Handler) appcheck.Program {
 		if s.observe != nil {
 			s.observe(outcome)
 		}
-		s.report(run, s.damage(outcome), errs)
+		s.report(run, db.explain(s.damage(outcome)), errs)
 	}
 }
 

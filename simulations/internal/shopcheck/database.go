@@ -22,6 +22,9 @@ type database struct {
 	uniqueKey   bool
 	commitsFail bool
 	locks       map[string]*transaction // by row
+
+	open   map[string]*transaction // by process, while the transaction's work runs
+	strays []strayWrite
 }
 
 type stockRow struct {
@@ -31,9 +34,10 @@ type stockRow struct {
 
 // transaction has the writes that other processes cannot see yet.
 type transaction struct {
-	row     *stockRow // nil: not changed
-	tickets []string
-	ended   chan struct{}
+	row       *stockRow // nil: not changed
+	tickets   []string
+	ended     chan struct{}
+	committed bool
 }
 
 func newTransaction() *transaction { return &transaction{ended: make(chan struct{})} }
@@ -61,15 +65,17 @@ func (d *database) end(tx *transaction, commit bool) string {
 		d.tickets = append(d.tickets, tx.tickets...)
 	}
 	maps.DeleteFunc(d.locks, func(_ string, owner *transaction) bool { return owner == tx })
+	tx.committed = commit
 	close(tx.ended)
 	return i18n.Sprintf("stock %d, sold %d", d.row.stock, len(d.tickets))
 }
 
 // session is the shop.GuardedDB of one process, or one of its transactions.
 type session struct {
-	db    *database
-	tx    *transaction   // nil: each statement is a transaction
-	delay *time.Duration // of the next write of the process
+	db      *database
+	process string         // "A"
+	tx      *transaction   // nil: each statement is a transaction
+	delay   *time.Duration // of the next write of the process
 }
 
 func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) error) error {
@@ -86,12 +92,15 @@ func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) erro
 			end(false)
 		}
 	}()
+	s.setOpen(s.tx)
 	err := work(struct{ shop.GuardedTx }{s})
+	s.setOpen(nil)
 	if err == nil {
 		err = ctx.Err()
 	}
 	switch {
 	case s.tx.row == nil && s.tx.tickets == nil: // no other process can notice its end
+		end(err == nil)
 	case err != nil:
 		appcheck.Step(ctx, i18n.Text("roll back"))
 	default:
@@ -165,12 +174,20 @@ func (s session) try(st statement) (result any, ok bool, blocker *transaction) {
 		return i18n.Text("rejected"), false, nil
 	}
 	if owner := s.db.locks[st.row]; owner != nil && owner != tx {
+		if owner == s.db.open[s.process] {
+			return i18n.Text("waits for its own transaction: use tx, not db"), false, owner
+		}
 		return i18n.Text("waits for the row"), false, owner
 	}
 	if st.row != "" {
 		s.db.locks[st.row] = tx
 	}
-	return st.apply(tx), true, nil
+	result = st.apply(tx)
+	changesData := tx.tickets != nil || s.db.rowIn(tx).stock != s.db.row.stock // a fencing token needs no rollback
+	if open := s.db.open[s.process]; open != nil && s.tx == nil && changesData {
+		s.db.strays = append(s.db.strays, strayWrite{s.process, st.description, open})
+	}
+	return result, true, nil
 }
 
 // rowIn returns the stock as a transaction sees it.
