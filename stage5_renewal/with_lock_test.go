@@ -3,6 +3,7 @@ package renewal_test
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -247,6 +248,50 @@ func TestWorkHasTheDeadlineOfTheCaller(t *testing.T) {
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.Equal(t, want, time.Now())
 	})
+}
+
+// serverContext is never cancelled. It counts its children, which the context
+// package registers through AfterFunc.
+type serverContext struct {
+	context.Context
+	done     chan struct{}
+	children atomic.Int32
+}
+
+func (c *serverContext) Done() <-chan struct{} { return c.done }
+
+func (c *serverContext) AfterFunc(func()) (stop func() bool) {
+	c.children.Add(1)
+	return func() bool {
+		c.children.Add(-1)
+		return true
+	}
+}
+
+// A child that stays registered with its parent would leak memory on every call.
+func TestWithLockLeavesNothingUnderALongLivedParent(t *testing.T) {
+	for want, work := range map[error]func(call, context.Context) error{
+		nil:      succeeds,
+		errWork:  func(call, context.Context) error { return errWork },
+		errPanic: func(call, context.Context) error { panic(errWork) },
+		renewal.ErrLost: func(c call, ctx context.Context) error {
+			c.occupy(ttl)
+			return untilItsContextEnds(ctx)
+		},
+	} {
+		embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+			parent := &serverContext{Context: context.Background(), done: make(chan struct{})}
+			err := recovering(func() error {
+				return renewal.WithLock(parent, connect(), "order", ttl, wait, func(ctx context.Context) error {
+					require.Positive(t, parent.children.Load(), "the work's context is counted")
+					return work(call{t: t, observer: connect()}, ctx)
+				})
+			})
+			require.ErrorIs(t, err, want)
+			synctest.Wait()
+			require.Zero(t, parent.children.Load(), "children left after the result %v", want)
+		})
+	}
 }
 
 // Finished and unfinished work can produce the same errors, but the lesson's
