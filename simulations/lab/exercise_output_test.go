@@ -197,6 +197,41 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	})
 }
 
+func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
+	testlevel.Long(t)
+	mistakes := map[int]struct{ right, wrong, endOfAdvice string }{
+		4:  {"Publish(ctx, key(l.name)", "Publish(ctx, l.name", `LockandUnlock\.|频道名。`},
+		5:  {"return redis.call('PEXPIRE'", "redis.call('PEXPIRE'", `iftheymatch\.|PEXPIRE的结果。`},
+		10: {"tx.SetStock", "db.SetStock", `insteadofdb\.|不要用db。`},
+	}
+	lab := newLab(t)
+	versions := func(e workshop.Exercise) []userlock.Files {
+		mistake, found := mistakes[e.Number]
+		if !found {
+			return nil
+		}
+		files, err := e.Solution(lab.Root)
+		require.NoError(t, err)
+		files[e.File()] = []byte(strings.Replace(string(files[e.File()]), mistake.right, mistake.wrong, 1))
+		return []userlock.Files{files}
+	}
+	together := lab.buildExercises(t.Context(), versions)
+	defer together.Remove()
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		for _, e := range workshop.All() {
+			for _, files := range versions(e) {
+				judged, err := e.Run(t.Context(), lab.Root, workshop.Request{Files: files, Together: together})
+				require.NoError(t, err)
+				view := lab.viewOf(e, workshop.Request{}, judged, usualWayOn(e))
+				view.lines-- // as in make watch
+				text := lab.resultText(view, false)
+				requireFits(t, text, view.lines)
+				require.Regexp(t, mistakes[e.Number].endOfAdvice, strings.Join(strings.Fields(text), ""))
+			}
+		}
+	})
+}
+
 func TestExerciseOnLocksShowsNoWrites(t *testing.T) {
 	write := trace.Event{Kind: trace.Accepted, Actor: "A"}
 	run := trace.Trace{write, {Kind: trace.Entered, Actor: "A"}, write, {Kind: trace.Entered, Actor: "B"}}

@@ -1,0 +1,60 @@
+package workshop
+
+const (
+	repliedZero        = "replied 0 although the key still had the holder's token"
+	renewalsComparison = "== ARGV[1] then\n  return redis.call('PEXPIRE'"
+)
+
+var (
+	swapsArguments = edit{"token, ttl.Milliseconds()", "ttl.Milliseconds(), token"}
+	ignoresZero    = edit{"extended == 0", "extended < 0"}
+)
+
+// zeroRenewals has answers to exercise 5 whose renewal replies 0.
+var zeroRenewals = []answer{
+	afterStep3("a renewal with swapped arguments", "the rules of step 1", repliedZero, swapsArguments),
+	afterStep3("a renewal with swapped arguments and an ignored reply", "overrun", repliedZero, swapsArguments, ignoresZero),
+	afterStep3("a renewal of the wrong key", "the rules of step 1", repliedZero,
+		edit{"w.ctx, l.client, []string{key(l.name)}", "w.ctx, l.client, []string{l.name}"}),
+	afterStep3("a renewal with an inverted comparison", "the rules of step 1", repliedZero,
+		edit{renewalsComparison, "~= ARGV[1] then return redis.call('PEXPIRE'"}),
+
+	afterStep3("a renewal with an index of 0", "the rules of step 1", "Lua indexes start at 1",
+		edit{renewalsComparison, "== ARGV[0] then return redis.call('PEXPIRE'"}),
+	afterStep3("a renewal that deletes the key and ignores the reply", "overrun", "", deletesKey, ignoresZero),
+	afterStep3("a renewal that replaces the token", "the rules of step 1", "",
+		edit{"return redis.call('PEXPIRE', KEYS[1],", "redis.call('SET', KEYS[1], 'other', 'PX',"}),
+}
+
+const (
+	sameChannel = "Use the same channel name"
+	publishOf4  = `return l.client.Publish(ctx, key(l.name)+":free", "").Err()`
+)
+
+// wakeUps has answers to exercise 4 that differ in how they publish the release.
+var wakeUps = []answer{
+	{exercise: 4, solved: true, name: "another channel in Unlock", breaks: "handoff", advice: sameChannel, edits: []edit{
+		{"Publish(ctx, key(l.name)", "Publish(ctx, l.name"},
+	}},
+	{exercise: 4, solved: true, name: "another channel in a transaction", breaks: "handoff", advice: sameChannel, edits: []edit{
+		{publishOf4, "tx := l.client.TxPipeline()\ntx.Publish(ctx, l.name, 1)\n_, err = tx.Exec(ctx)\nreturn err"},
+	}},
+	{
+		exercise: 4, solved: true, name: "another channel in the script", breaks: "handoff", advice: sameChannel,
+		edits: afterDEL("redis.call('PUBLISH', KEYS[1], '') return 1"),
+	},
+	{exercise: 4, solved: true, name: "no message on any channel", breaks: "handoff", edits: afterDEL("return 1")},
+	{
+		exercise: 4, solved: true, name: "no return after PUBLISH", breaks: "the contract", advice: "return 1 at the end of the path",
+		edits: afterDEL("redis.call('PUBLISH', KEYS[1] .. ':free', '')"),
+	},
+	{exercise: 4, solved: true, name: "return 1 after PUBLISH", edits: afterDEL("redis.call('PUBLISH', KEYS[1] .. ':free', '') return 1")},
+}
+
+// afterDEL returns the edits that replace Unlock's PUBLISH with Lua code in the release script.
+func afterDEL(lua string) []edit {
+	return []edit{
+		{publishOf4, "return nil"},
+		{"new unlock.lua", "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end redis.call('DEL', KEYS[1]) " + lua},
+	}
+}
