@@ -87,7 +87,9 @@ func TestClassesOfBugs(t *testing.T) {
 			worst := c.Violations[0]
 			require.Equal(t, class.consequence, worst.Consequence(), worst.Run)
 			require.Equal(t, class.solution, c.Solution(worst), worst.Run)
-			if c.Reason == "" {
+			if class.race == races.ShortTTL.Name {
+				require.Contains(t, c.Guidance[0], "unsafe with a short TTL")
+			} else if c.Reason == "" {
 				require.Equal(t, meanings[class.consequence], c.Guidance[0])
 			}
 			requireModest(t, c)
@@ -107,7 +109,7 @@ func TestClassesOfBugs(t *testing.T) {
 // requireModest checks that no sentence calls a lock safe.
 func requireModest(t *testing.T, c Conclusion) {
 	for _, sentence := range slices.Concat(c.Tested, c.NotTested, c.Assumptions, c.Guidance) {
-		require.NotContains(t, sentence, "safe")
+		require.NotRegexp(t, `\bsafe`, sentence)
 	}
 }
 
