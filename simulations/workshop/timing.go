@@ -67,13 +67,17 @@ func renewsForMilliseconds(f userlock.Finding) bool {
 	})
 }
 
-// expiredAfterZero reports whether a working holder's script replied 0 without extending its lease, which then expired.
+// expiredAfterZero reports whether a working holder's script replied 0, and its lease then expired without being extended.
 func expiredAfterZero(run trace.Trace) bool {
 	zero := slices.IndexFunc(run, func(e trace.Event) bool {
 		byOwner := e.Actor == e.Owner && e.DoingOf(e.Actor) == trace.Working
 		return byOwner && e.Kind == trace.Carried && strings.HasPrefix(e.Command.Name, "eval") && e.Command.Reply.Text == "0"
 	})
-	return zero > 0 && run[zero].Ends == run[zero-1].Ends && run[zero:].Has(trace.LeaseEnded)
+	if zero <= 0 {
+		return false
+	}
+	expired := slices.IndexFunc(run[zero:], func(e trace.Event) bool { return e.Kind == trace.LeaseEnded })
+	return expired > 0 && run[zero+expired-1].Ends == run[zero-1].Ends
 }
 
 // differentChannels names both channels if no message of the run went to a channel that a process subscribed to.

@@ -144,6 +144,18 @@ func TestDifferentChannelsAreNamedOnlyIfTheRunShowsThem(t *testing.T) {
 	})
 }
 
+func TestExpiryIsBlamedOnAZeroOnlyIfNothingRenewedTheLease(t *testing.T) {
+	script := func(reply string, ends time.Duration) trace.Event {
+		return trace.Event{Kind: trace.Carried, Actor: "A", Owner: "A", Doing: []trace.Doing{trace.Working}, Ends: ends,
+			Command: trace.Command{Name: "eval", Reply: trace.Reply{Text: reply}}}
+	}
+	renewed, expired := script("1", time.Second), trace.Event{Kind: trace.LeaseEnded}
+	require.True(t, expiredAfterZero(trace.Trace{renewed, script("0", time.Second), expired}))
+	require.False(t, expiredAfterZero(trace.Trace{renewed, script("0", time.Second)}))
+	require.False(t, expiredAfterZero(trace.Trace{renewed, script("0", time.Minute), expired}))
+	require.False(t, expiredAfterZero(trace.Trace{renewed, script("0", time.Second), script("1", time.Minute), expired}))
+}
+
 func TestUnnoticedExpiryIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
 	const s = time.Second
 	renewal := trace.Command{Name: "evalsha", Reply: trace.Reply{Error: true, Text: trace.NoReply}}

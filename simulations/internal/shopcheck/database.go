@@ -174,7 +174,7 @@ func (s session) try(st statement) (result any, ok bool, blocker *transaction) {
 		return i18n.Text("rejected"), false, nil
 	}
 	if owner := s.db.locks[st.row]; owner != nil && owner != tx {
-		if owner == s.db.open[s.process] {
+		if s.tx == nil && owner == s.db.open[s.process] {
 			return i18n.Text("waits for its own transaction: use tx, not db"), false, owner
 		}
 		return i18n.Text("waits for the row"), false, owner
