@@ -2,6 +2,7 @@ package userlock
 
 import (
 	"fmt"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -100,7 +101,7 @@ func TestReplayUsesTheChosenTTL(t *testing.T) {
 				require.True(t, c.Last().hasVerdict(), "%s%s", c.Reason, c.Last().Reason)
 				require.Equal(t, test.broken, c.Last().Invariant, c.Last().Story)
 				require.Contains(t, adviceOf(c), test.advice)
-				require.Contains(t, c.Last().Story, "With a TTL of 1s,", "make replay prints only the story")
+				require.Equal(t, test.race != "short-ttl", strings.Contains(c.Last().Story, "With a TTL of 1s,"), "make replay prints only the story")
 			})
 		})
 	}

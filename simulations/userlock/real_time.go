@@ -63,15 +63,21 @@ func (s *session) serverStep(server realredis.Redis, race races.Race, place stri
 		return report
 	}
 	return step{Finding{Step: race.Name + place, Race: race.Name, OnServer: true}, func(f Finding) Finding {
-		if choice := s.results.Choice; s.Race != "" && choice.isLonger() { // a replay prints no advice
-			f.Message = drawing.Fill(markdown.Width-4, choice.sentence()) + "\n"
-		}
+		f.Message = s.introduceReplay()
 		found := f.with(play())
 		if traits.Renews != nil && mayBeLateRenewal(found, race) {
 			found = f.with(play())
 		}
 		return found
 	}}
+}
+
+// introduceReplay says why a replayed race has a longer TTL, because a replay prints no advice. Otherwise, it returns "".
+func (s *session) introduceReplay() string {
+	if s.Race == "" || s.Race == races.ShortTTL.Name || !s.results.Choice.isLonger() {
+		return ""
+	}
+	return drawing.Fill(markdown.Width-4, s.results.Choice.sentence()) + "\n"
 }
 
 // floods reports whether the lock's own commands explain why a run fell behind.

@@ -14,7 +14,7 @@ import (
 
 // flawClauses complete a sentence that begins with "With a TTL of 1s,".
 var flawClauses = map[ttlFlaw]string{
-	refusesTTL:       i18n.Mark("the lock could not be acquired"),
+	refusesTTL:       i18n.Mark("the lock refused the attempt"),
 	wrongLease:       i18n.Mark("the lease did not match the TTL"),
 	spins:            i18n.Mark("the watchdog sent commands without a pause"),
 	notRenewedInTime: i18n.Mark("the watchdog did not renew the lease in time"),

@@ -63,13 +63,12 @@
 //     that, so if your callers don't repeat Unlock, give them a new object for each acquisition.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock.
-//   - The race renewal-hangs catches a watchdog that reports a loss only after its renewal returns. It asks for a TTL of
-//     3 s, or 10 s if the judge has chosen that for a program, and is skipped if the lock refuses the TTL.
-//     A program's renewal hangs for at least a whole lease, even a constant
-//     one of up to 10 s, unless its own client gives up first. With LOCK=, the renewal fails after the simulated read
-//     timeout, so the race is skipped for a constant lease and can miss the bug if the lock lengthens the lease. To get
-//     this check, let the lease follow the TTL. The simulated client doesn't set ContextTimeoutEnabled, so a deadline on
-//     the renewal does not replace a timer.
+//   - The race renewal-hangs catches a watchdog that reports a loss only after its renewal returns. It asks for a TTL of 3
+//     s, or 10 s if the judge has chosen that for a program, and is skipped if the lock refuses the TTL. A program's renewal
+//     hangs for at least a whole lease, even a constant one of up to 10 s, unless its own client gives up first. With LOCK=,
+//     the renewal fails after the simulated read timeout, so the race is skipped for a constant lease and can miss the bug
+//     if the lock lengthens the lease. To get this check, let the lease follow the TTL. The simulated client doesn't set
+//     ContextTimeoutEnabled, so a deadline on the renewal does not replace a timer.
 //   - A late renewal never gets its reply in the simulation, so the judge can miss an old watchdog that reacts to that
 //     reply by stopping a later acquisition's. A watchdog may only stop itself.
 //   - With LOCK=, jitter from crypto/rand may keep a lock from being judged, so use math/rand.
