@@ -55,7 +55,8 @@ func (p *program) findWatchdog() {
 	}
 }
 
-// findRenewingMethods records which methods start a watchdog, even a late one. It returns the flaw of renewingMethod.
+// findRenewingMethods records which methods start a watchdog, even a late one. It returns what goes wrong if
+// renewingMethod acquires the lock with this TTL.
 func (p *program) findRenewingMethods(ttl time.Duration) ttlFlaw {
 	const (
 		late         = time.Second      // on a busy machine
@@ -116,8 +117,8 @@ func (p *program) tryTTL(method string, ttl time.Duration) trial {
 	return p.watchLease(trial{method: method, ttl: ttl, work: renewalDeadline(p.subject.LeaseOf(ttl))})
 }
 
-// renewalDeadline is how long after the acquisition a renewal is still in time. It lies between the usual intervals
-// of 80 and 90 percent, so that chance doesn't decide about those.
+// renewalDeadline is how long after the acquisition a renewal is still in time. It is not a round percentage of the
+// lease, because a watchdog with exactly that interval would pass or fail by chance.
 func renewalDeadline(lease time.Duration) time.Duration { return lease * 7 / 8 }
 
 // watchLease runs a trial that waits for a renewal, and finds the flaw of its TTL.
@@ -144,7 +145,8 @@ func (p *program) watchLease(t trial) trial {
 }
 
 // watchRenewals watches the holder until it has extended its lease, or until it is too late for that. It reads the key's
-// TTL, because a command between two calls need not be a renewal. renewal is as in trial.
+// TTL, because a command between two calls need not be a renewal. The result renewal describes the first such command,
+// or is "" if there was none.
 func (p *program) watchRenewals(lease time.Duration, observer redis.UniversalClient, passTime func()) (renewal string, flaw ttlFlaw) {
 	const pollInterval = 10 * time.Millisecond
 	shortestWatch := renewalDeadline(leaseOfTest) // to see whether the watchdog spins

@@ -112,7 +112,7 @@ func (p *executable) explainExit(ending parent.Ending, output string) (printed s
 }
 
 // explainFailedTest explains a t.Fatal of the lab, given what package testing has printed. An exercise needs no server,
-// so there it means that a run could not be repeated.
+// so there the likely cause is that a run could not be repeated.
 func (p *executable) explainFailedTest(log string) exit {
 	if p.named.Checklist != nil {
 		return exit{cause: cause.Irreproducible, reason: i18n.Sprintf("a repeated run of %s had a different result", p.culprit().Name())}

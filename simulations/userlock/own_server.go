@@ -49,8 +49,8 @@ func (p *program) withRedis(f func(connect func() redis.UniversalClient)) {
 	locks.WithRedis(f)
 }
 
-// expiringRedis returns an empty server for a trial that watches a key's TTL. Time stands still in miniredis, so the trial
-// must keep calling passTime, which advances it by the time since the previous call.
+// expiringRedis returns an empty server for a trial that watches a key's TTL. TTLs don't count down in miniredis, so the
+// trial must keep calling passTime, which reduces them by the time since the previous call.
 func (p *program) expiringRedis() (connect func() redis.UniversalClient, passTime func()) {
 	if server := p.serverForTrial(); server != nil {
 		return server.Connect, func() {}

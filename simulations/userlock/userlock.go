@@ -60,11 +60,11 @@
 //   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
 //     failed renewal.
 //   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
-//     that, so if your callers don't repeat Unlock, give them a new object for each acquisition.
+//     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock.
-//   - The race renewal-hangs catches a watchdog that reports a loss only after its renewal returns. It asks for a TTL of 3
-//     s, or 10 s if the judge has chosen that for a program, and is skipped if the lock refuses the TTL. A program's renewal
+//   - The race renewal-hangs catches a watchdog that reports a loss only after its renewal returns. It asks for a TTL of
+//     3 s, or 10 s if the judge chose that for a program, and is skipped if the lock refuses the TTL. A program's renewal
 //     hangs for at least a whole lease, even a constant one of up to 10 s, unless its own client gives up first. With LOCK=,
 //     the renewal fails after the simulated read timeout, so the race is skipped for a constant lease and can miss the bug
 //     if the lock lengthens the lease. To get this check, let the lease follow the TTL. The simulated client doesn't set
