@@ -52,6 +52,8 @@ func TestChoiceOfTheTTL(t *testing.T) {
 		{"INTERVAL=1300ms", "renews only after a wait", "", 3, notRenewedInTime, []string{"Lock"}},
 		{"INTERVAL=1300ms LEASE=1s", "", "", 1, noFlaw, both},
 		{"", "", "", 1, noFlaw, both},
+		{"INTERVAL=500ms", "", "", 1, noFlaw, both}, // half of the TTL is in time
+		{"INTERVAL=100ms", "", "", 1, noFlaw, both}, // frequent renewals are not spinning
 		{"OFFERS=lost", "", "", 1, noFlaw, both},
 		{"", "rounds its period down", "", 3, spins, both},
 		{"INTERVAL=1ns", "", "", 1, spins, both},
