@@ -18,7 +18,7 @@ import (
 // it.
 func (c Conclusion) Solution(violation Finding) (solution string) {
 	solution = c.lackedStage(violation)
-	if solution == "5" && c.onlyShortTTLBreaks() { // the lock needs a minimum TTL, not a lesson on renewal
+	if solution == "5" && c.onlyShortTTLBreaks() { // shortTTLFix names the fix, which needs no lesson on renewal
 		return ""
 	}
 	return solution

@@ -103,6 +103,9 @@ func (c Conclusion) notTested() (sentences []string) {
 	if c.Verdict == verdict.Holds && c.Renews != nil && !c.selected && !slices.Contains(c.Promises, judge.Told) {
 		sentences = append(sentences, i18n.Text("Whether the watchdog continues after a failed renewal."))
 	}
+	if ttl := c.watchdogUntestedBelow(); c.Verdict == verdict.Holds && ttl > 0 {
+		sentences = append(sentences, i18n.Sprintf("Shorter leases. This pass doesn't show that the watchdog keeps a lease shorter than the judge's TTL of %s.", ttl))
+	}
 	if c.selected {
 		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}

@@ -53,13 +53,42 @@ func (c Conclusion) shortTTLAdvice() []string {
 	}
 	sentences := []string{
 		i18n.Sprintf("This lock is unsafe with a short TTL. It passed with a TTL of %s, but failed the race short-ttl, which asks for less than a second.", passed),
-		i18n.Sprintf("Make it refuse a TTL below %s, and any other that it can't handle: return an error before sending a command. "+
-			"Then judge it again.", max(c.choice.TTL, time.Second)),
+		c.shortTTLFix(),
 	}
 	if c.Reason != "" || c.Incomplete || c.lastExploration().Cause == cause.KnownUnsafe {
 		sentences = append(sentences, i18n.Text("Some checks did not run, so the lock may have worse bugs."))
 	}
 	return sentences
+}
+
+// shortTTLFix prescribes no minimum for a Go lock's watchdog, because the judge doesn't look for the shortest TTL with
+// which it works. A minimum of one second would only hide the bug from short-ttl.
+func (c Conclusion) shortTTLFix() string {
+	if c.isGoLockWithWatchdog() {
+		return i18n.Text("Derive the lease and the renewal interval from the TTL: set the lease to the TTL in milliseconds, " +
+			"and renew it every third of the TTL. Then judge the lock again.")
+	}
+	return i18n.Sprintf("Make it refuse a TTL below %s, and any other that it can't handle: return an error before sending a command. "+
+		"Then judge it again.", max(c.choice.TTL, time.Second))
+}
+
+func (c Conclusion) isGoLockWithWatchdog() bool { return c.choice.TTL == 0 && c.Renews != nil }
+
+// watchdogUntestedBelow returns the TTL of the races if they say nothing about the watchdog with a shorter one.
+// Otherwise, it returns 0.
+func (c Conclusion) watchdogUntestedBelow() time.Duration {
+	switch {
+	case c.choice.isLonger():
+		return c.choice.TTL
+	case c.isGoLockWithWatchdog() && slices.ContainsFunc(c.Findings, Finding.refusesShortTTL):
+		return world.TTL
+	}
+	return 0
+}
+
+// refusesShortTTL tells a refusal from the other reason to skip short-ttl, which is a constant lease.
+func (f Finding) refusesShortTTL() bool {
+	return f.Race == races.ShortTTL.Name && f.Verdict == verdict.NotOffered && f.hasEvent(trace.Failed)
 }
 
 // missingWatchdogAdvice is for a program from which the judge saw no renewal, if the result may depend on that. For a

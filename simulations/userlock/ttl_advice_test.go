@@ -1,6 +1,7 @@
 package userlock
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -56,9 +58,9 @@ func TestAdviceNamesTheTTLOnlyIfALongerOneWorks(t *testing.T) {
 func TestAdviceIfOnlyShortTTLBreaks(t *testing.T) {
 	short, passes := expiresIn("short-ttl"), realTimeRace("overrun", "")
 	for want, choice := range map[string]ttlChoice{
-		`passed with a TTL of 10s.*\n.*below 1s`: {},
-		`passed with a TTL of 1s.*\n.*below 1s`:  {TTL: time.Second},
-		`passed with a TTL of 3s.*\n.*below 3s`:  {TTL: 3 * time.Second, Flaw: spins},
+		`passed with a TTL of 10s.*\n.*every third`: {},
+		`passed with a TTL of 1s.*\n.*below 1s`:     {TTL: time.Second},
+		`passed with a TTL of 3s.*\n.*below 3s`:     {TTL: 3 * time.Second, Flaw: spins},
 	} {
 		c := concludeWith(choice, true, passes, short, realTimeRace("stop-the-world", judge.Fenced))
 		require.Equal(t, verdict.Broken, c.Verdict)
@@ -75,6 +77,72 @@ func TestAdviceIfOnlyShortTTLBreaks(t *testing.T) {
 			require.NotContains(t, advice, "It passed")
 		}
 	}
+}
+
+func TestNoMinimumTTLIsAdvisedForAGoWatchdog(t *testing.T) {
+	for _, choice := range []ttlChoice{{}, {TTL: time.Second}} {
+		for _, renews := range []bool{true, false} {
+			advice := adviceOf(concludeWith(choice, renews, realTimeRace("overrun", ""), expiresIn("short-ttl")))
+			goWatchdog := renews && choice.TTL == 0
+			require.Equal(t, goWatchdog, strings.Contains(advice, "every third"), advice)
+			require.Equal(t, !goWatchdog, strings.Contains(advice, "refuse"), advice)
+		}
+	}
+}
+
+// untestedBelow returns the TTL that "Not tested" names for the watchdog, or "".
+func untestedBelow(c Conclusion) string {
+	match := regexp.MustCompile(`shorter than the judge's TTL of (\w+)`).FindStringSubmatch(strings.Join(c.NotTested, "\n"))
+	if match == nil {
+		return ""
+	}
+	return match[1]
+}
+
+func TestAPassNamesTheTTLOfTheWatchdog(t *testing.T) {
+	passes, breaks := realTimeRace("long-work", ""), expiresIn("long-work")
+	constant := Finding{Race: "short-ttl", Verdict: verdict.NotOffered}
+	refuses := constant
+	refuses.Run = &verdict.Report{Trace: trace.Trace{{Kind: trace.Failed}}}
+	inGo, usual, raised := ttlChoice{}, ttlChoice{TTL: time.Second}, ttlChoice{TTL: 3 * time.Second, Flaw: refusesTTL}
+
+	require.Equal(t, "10s", untestedBelow(concludeWith(inGo, true, passes, refuses)))
+	require.Equal(t, "3s", untestedBelow(concludeWith(raised, true, passes, refuses)))
+	for name, c := range map[string]Conclusion{
+		"no watchdog":           concludeWith(inGo, false, passes, refuses),
+		"a constant lease":      concludeWith(inGo, true, passes, constant),
+		"a short TTL works":     concludeWith(inGo, true, passes, realTimeRace("short-ttl", "")),
+		"a broken lock":         concludeWith(inGo, true, breaks, refuses),
+		"a broken program":      concludeWith(raised, true, breaks, refuses),
+		"a program's usual TTL": concludeWith(usual, true, passes, refuses),
+	} {
+		require.Empty(t, untestedBelow(c), name)
+	}
+}
+
+func TestAdviceFixesAConstantRenewalInterval(t *testing.T) {
+	testlevel.Long(t)
+	source, err := os.ReadFile("testdata/every_3s/lock.go")
+	require.NoError(t, err)
+	concludeAfter := func(replacements ...string) Conclusion {
+		lock := Lock{Folder: "simulations/userlock/testdata/every_3s", Bounds: DefaultBounds(), Length: DefaultLength(), Offline: true}
+		lock.Files = Files{"lock.go": []byte(strings.NewReplacer(replacements...).Replace(string(source)))}
+		return concludeLock(t, lock)
+	}
+
+	original := concludeAfter()
+	require.Equal(t, verdict.Broken, original.Verdict, original.Reason)
+	require.Contains(t, adviceOf(original), "renew it every third of the TTL")
+
+	fixed := concludeAfter("3 * time.Second", "ttl / 3")
+	require.Equal(t, verdict.Holds, fixed.Verdict, fixed.Reason)
+	short, _ := fixed.race("short-ttl")
+	require.Equal(t, verdict.Holds, short.Verdict)
+	require.Empty(t, untestedBelow(fixed))
+
+	withMinimum := concludeAfter("ttl < time.Millisecond", "ttl < time.Second") // still loses a lease of two seconds
+	require.Equal(t, verdict.Holds, withMinimum.Verdict, withMinimum.Reason)
+	require.Equal(t, "10s", untestedBelow(withMinimum))
 }
 
 func TestAdviceForAProgramWithoutRenewals(t *testing.T) {
