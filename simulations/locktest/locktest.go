@@ -41,6 +41,10 @@ import (
 // TestLock cannot test a lock that holds a mutex during a command or derives
 // its token from the time.
 //
+// With such a constructor, go test -race also applies to the lock. If a data
+// race stops the judge, TestLock fails and prints the race detector's first
+// report. A pass does not show that the lock is free of data races.
+//
 // TestLock skips races that the lock does not promise to pass. It ignores
 // REDIS_URL.
 //

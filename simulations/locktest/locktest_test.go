@@ -51,6 +51,23 @@ func TestInAnotherModule(t *testing.T) {
 	require.NotContains(t, run("test", "-v", "./mutex"), "BROKEN")
 }
 
+func TestDataRaceIsShown(t *testing.T) {
+	testlevel.Long(t)
+	command := newModule(t, "data_race")
+	if strings.TrimSpace(command("go", "env", "CGO_ENABLED")) != "1" {
+		t.Skip("the race detector needs a C compiler")
+	}
+	require.Empty(t, command("go", "test", "-race", "-vet=off", "-c", "-o", "test.exe"))
+	for _, settings := range []string{"", "halt_on_error=1", "log_path=report"} {
+		t.Setenv("GORACE", settings)
+		output := command("./test.exe")
+		require.Regexp(t, `(?s)^--- FAIL: TestLock.*not judged: Go's race detector.*Fix it and run the test again`, output)
+		require.Equal(t, 1, strings.Count(output, "WARNING: DATA RACE"), output)
+		require.Regexp(t, `\(\*Lock\)\.watch.*\n.*lock\.go:\d+`, output)
+		require.NotContains(t, output, "bug in the lab")
+	}
+}
+
 // A vendor folder also contains the lab's source code, so no module is
 // downloaded.
 func TestInVendorFolder(t *testing.T) {

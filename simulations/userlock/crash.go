@@ -15,7 +15,7 @@ type exit struct {
 	cause   cause.Cause
 	culprit cause.Culprit
 	at      string // the line of the lock
-	detail  string // the fatal line of the Go runtime, the function that exits, or the state of a blocked goroutine
+	detail  string // the fatal line of the Go runtime, the function that exits, the state of a blocked goroutine, or the report of a data race
 	calls   string // see parent.Ending
 	reason  string // why the lock cannot be judged, unless it has crashed
 
@@ -106,16 +106,19 @@ func (p *executable) explainExit(ending parent.Ending, output string) (printed s
 		return runnerLine.ReplaceAllString(output[:fatal[0]], ""), p.explainFatal(parent.Ending{Reason: line, Stacks: output[fatal[1]:]})
 	}
 	if failed := failLine.FindStringIndex(output); failed != nil {
-		return output[:failed[0]], p.explainFailedTest(output[failed[0]:])
+		return output[:failed[0]], p.explainFailedTest(output[:failed[0]], output[failed[0]:])
 	}
 	return output, exit{cause: cause.SilentExit}
 }
 
-// explainFailedTest explains a t.Fatal of the lab, given what package testing has printed. An exercise needs no server,
-// so there the likely cause is that a run could not be repeated.
-func (p *executable) explainFailedTest(log string) exit {
+// explainFailedTest explains a data race or a t.Fatal of the lab, given package testing's log and what was printed
+// before it. An exercise needs no server, so there the likely cause is that a run could not be repeated.
+func (p *executable) explainFailedTest(printed, log string) exit {
 	if p.named.Checklist != nil {
 		return exit{cause: cause.Irreproducible, reason: i18n.Sprintf("a repeated run of %s had a different result", p.culprit().Name())}
+	}
+	if report := dataRace.FindStringSubmatch(printed); report != nil && p.named.Program == "" { // a program has its own processes
+		return exit{cause: cause.DataRace, detail: report[1], reason: i18n.Text("Go's race detector found a data race")}
 	}
 	reason := i18n.Text("the judge itself failed")
 	if messages := logLine.FindAllStringSubmatch(log, -1); messages != nil {
@@ -172,6 +175,7 @@ var (
 	fatalLine    = regexp.MustCompile(`(?m)^(panic: |fatal error: ).*$`)
 	subscription = regexp.MustCompile(`go-redis/v9\.\(\*(PubSub|channel)\)`)
 	failLine     = regexp.MustCompile(`--- FAIL: `) // the lock's output before it may lack a newline
+	dataRace     = regexp.MustCompile(`(?s)(WARNING: DATA RACE\n.*?)\n={18}`)
 	logLine      = regexp.MustCompile(`(?m)^ +\S+\.go:\d+: (.+)$`)
 	runnerLine   = regexp.MustCompile(`(?m)^(runtime: | *--- FAIL: ).*\n`) // printed before a fatal line
 )

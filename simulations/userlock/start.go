@@ -35,6 +35,8 @@ func (p *executable) command(ctx context.Context, r request) (*exec.Cmd, error) 
 	child.Env = append(child.Env, "GOGC=100") // a lock that leaks memory is noticed only after a garbage collection
 	if r.Test == "" {
 		child.Dir = p.temp // files that the lock writes are removed with it
+	} else { // the user's settings must not hide a data race or make it look like an exit of the lock
+		child.Env = append(child.Env, "GORACE="+os.Getenv("GORACE")+" halt_on_error=0 log_path=stderr")
 	}
 	if r.Program != "" {
 		child.Env = append(child.Env, "TMPDIR="+p.temp, "TMP="+p.temp)

@@ -76,6 +76,7 @@ const (
 	ServerFailed     Cause = "server-failed"      // a real server is too slow, does not answer, or refuses a command
 	Floods           Cause = "floods"             // the lock sends so many commands that a run in real time falls behind
 	JudgeFailed      Cause = "judge-failed"       // the lab's own code has called t.Fatal
+	DataRace         Cause = "data-race"          // Go's race detector has failed the judge's test
 	SkippedSteps     Cause = "skipped-steps"      // the process has ended too often
 	TooManySchedules Cause = "too-many-schedules" // for the limits of the exploration
 	OtherPromise     Cause = "other-promise"      // every run breaks one that PROMISES omits
