@@ -26,6 +26,22 @@ var zeroRenewals = []answer{
 		edit{"return redis.call('PEXPIRE', KEYS[1],", "redis.call('SET', KEYS[1], 'other', 'PX',"}),
 }
 
+const repliedNil = "returns false or nothing"
+
+// nilReplies has answers whose script replies nil instead of a number.
+var nilReplies = []answer{
+	afterStep3("a renewal that returns nothing", "the rules of step 1", repliedNil, afterPEXPIRE("return")),
+	afterStep3("a renewal that returns false", "the rules of step 1", repliedNil, afterPEXPIRE("return false")),
+	afterStep3("a renewal that returns 1", "", "", afterPEXPIRE("return 1")),
+	{exercise: 3, solved: true, name: "false instead of 0", breaks: "the contract", advice: repliedNil, edits: []edit{{"return 0", "return false"}}},
+}
+
+// afterPEXPIRE returns the edit that runs this Lua code instead of returning PEXPIRE's result.
+func afterPEXPIRE(lua string) edit {
+	const pexpire = "redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+	return edit{"return " + pexpire, pexpire + " " + lua}
+}
+
 const (
 	sameChannel = "Use the same channel name"
 	publishOf4  = `return l.client.Publish(ctx, key(l.name)+":free", "").Err()`

@@ -78,7 +78,7 @@ func TestAnswers(t *testing.T) {
 	for i := range all { // readers have saved such answers, whose results must not change with the starters
 		all[i].released = all[i].exercise <= 3 || all[i].exercise == 5
 	}
-	checkAnswers(t, slices.Concat(all, stepByStep, lateMistakes, slowPolling, hangs, sharedMutex, waiters, lateReplies, ownErrors, renamed, mistimed, mistaken, nearMisses(), stillHeld(), omittedLosses, zeroRenewals, wakeUps, harmless))
+	checkAnswers(t, slices.Concat(all, stepByStep, lateMistakes, slowPolling, hangs, sharedMutex, waiters, lateReplies, ownErrors, renamed, mistimed, mistaken, nearMisses(), stillHeld(), omittedLosses, zeroRenewals, nilReplies, wakeUps, harmless))
 }
 
 // checkAnswers builds the answers together, and compares each one's result with what it expects.

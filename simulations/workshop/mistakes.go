@@ -65,7 +65,7 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 			"Each successful renewal must move the timer that cancels Context, counting from when that renewal was sent. " +
 			"If your code already does that, look at how it reads the renewal's reply.")
 	case f.Cause == cause.ScriptReturnsNil:
-		return i18n.Text("A script that ends without a return replies with nil, which go-redis reports as the error redis.Nil. " +
+		return i18n.Text("A script that returns false or nothing replies with nil, which go-redis reports as the error redis.Nil. " +
 			"Every path through the script must return a number: " +
 			"write return 1 at the end of the path that changes the key, and return 0 on the others.")
 	case f.Cause == cause.ReturnsNil:

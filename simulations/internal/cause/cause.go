@@ -110,7 +110,7 @@ const (
 	Polls            Cause = "polls"              // a waiter sends too many commands
 	SendsDuration    Cause = "sends-duration"     // an argument of a command is a time.Duration
 	WrongUnit        Cause = "wrong-unit"         // a renewal uses seconds instead of milliseconds
-	ScriptReturnsNil Cause = "script-returns-nil" // a script has replied nil, and a call has returned that or the watchdog has ignored it
+	ScriptReturnsNil Cause = "script-returns-nil" // a script has replied nil, and a call has returned that or the watchdog has misread it
 	ReturnsNil       Cause = "returns-nil"        // a call has returned redis.Nil
 )
 
