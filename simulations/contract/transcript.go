@@ -117,6 +117,14 @@ func (t *transcript) String() string {
 	return t.join(nil, nil)
 }
 
+// show returns a value as String shows it, so that a message and the transcript have the same name for a token.
+func (t *transcript) show(value string) string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	text := t.join(nil, []line{{text: printable(value)}})
+	return text[strings.LastIndex(text, "\n")+1:]
+}
+
 // withCalls returns Failure.Calls. It does not read the clock, so it also works from outside of a bubble.
 func (t *transcript) withCalls() string {
 	t.mu.Lock()

@@ -47,6 +47,19 @@ func TestTranscriptTakesNoChinesePhraseForAToken(t *testing.T) {
 	require.Contains(t, lines.String(), phrase+" <token1>")
 }
 
+func TestMessageNamesATokenAsTheTranscriptDoes(t *testing.T) {
+	const earlier, random = "N5XW4ZLPNZSW63TFN5XGK33OMU", "OR3W65DXN52HO33UO5XXI53POQ"
+	for value, want := range map[string]string{
+		earlier: "<token1>", random: "<token2>", "host:" + random: "host:<token2>", "1001": "1001", "a\n\xff": `"a\n\xff"`,
+	} {
+		lines := &transcript{name: shownName, start: time.Now()}
+		lines.add("A", line{text: "SET key " + earlier})
+		lines.add("B", line{text: "SET key " + describeValue(value)})
+		require.Equal(t, want, lines.show(value))
+		require.Contains(t, lines.String(), "B    SET key "+want+"\n")
+	}
+}
+
 func TestTranscriptFindsCommonMistakes(t *testing.T) {
 	ctx, wrapped := t.Context(), fmt.Errorf("lock: %v", redis.Nil)
 	for _, c := range []struct {

@@ -199,34 +199,39 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 
 func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 	testlevel.Long(t)
-	mistakes := map[int]struct{ right, wrong, endOfAdvice string }{
-		4:  {"Publish(ctx, key(l.name)", "Publish(ctx, l.name", `LockandUnlock\.|频道名。`},
-		5:  {"return redis.call('PEXPIRE'", "redis.call('PEXPIRE'", `iftheymatch\.|PEXPIRE的结果。`},
-		10: {"tx.SetStock", "db.SetStock", `insteadofdb\.|不要用db。`},
+	const pexpire = "redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+	mistakes := map[int][]struct{ right, wrong, endOfCause string }{
+		2: {{"rand.Text()", `"the-same-long-token" + rand.Text()[:0]`, `secondacquisitions|都是<token1>`}},
+		3: {{"return 0", "return false", `ontheothers\.|其余分支写return0。`}},
+		4: {{"Publish(ctx, key(l.name)", "Publish(ctx, l.name", `LockandUnlock\.|频道名。`}},
+		5: {
+			{"return " + pexpire, pexpire, `iftheymatch\.|PEXPIRE的结果。`},
+			{"return " + pexpire, pexpire + " return", `ontheothers\.|其余分支写return0。`},
+		},
+		10: {{"tx.SetStock", "db.SetStock", `insteadofdb\.|不要用db。`}},
 	}
 	lab := newLab(t)
-	versions := func(e workshop.Exercise) []userlock.Files {
-		mistake, found := mistakes[e.Number]
-		if !found {
-			return nil
+	versions := func(e workshop.Exercise) (all []userlock.Files) {
+		for _, mistake := range mistakes[e.Number] {
+			files, err := e.Solution(lab.Root)
+			require.NoError(t, err)
+			files[e.File()] = []byte(strings.Replace(string(files[e.File()]), mistake.right, mistake.wrong, 1))
+			all = append(all, files)
 		}
-		files, err := e.Solution(lab.Root)
-		require.NoError(t, err)
-		files[e.File()] = []byte(strings.Replace(string(files[e.File()]), mistake.right, mistake.wrong, 1))
-		return []userlock.Files{files}
+		return all
 	}
 	together := lab.buildExercises(t.Context(), versions)
 	defer together.Remove()
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		for _, e := range workshop.All() {
-			for _, files := range versions(e) {
+			for i, files := range versions(e) {
 				judged, err := e.Run(t.Context(), lab.Root, workshop.Request{Files: files, Together: together})
 				require.NoError(t, err)
 				view := lab.viewOf(e, workshop.Request{}, judged, usualWayOn(e))
 				view.lines-- // as in make watch
 				text := lab.resultText(view, false)
 				requireFits(t, text, view.lines)
-				require.Regexp(t, mistakes[e.Number].endOfAdvice, strings.Join(strings.Fields(text), ""))
+				require.Regexp(t, mistakes[e.Number][i].endOfCause, strings.Join(strings.Fields(text), ""))
 			}
 		}
 	})

@@ -168,6 +168,10 @@ var answers = []answer{
 		{"const constantToken = \"unique\"", "var constantToken = rand.Text()"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"crypto/rand\"\n"},
 	}},
+	{exercise: 7, name: "the process ID as a token", breaks: "the contract", story: "1001 in both A's first and second", transcript: "ARGV[1] = 1001", edits: []edit{
+		{"const constantToken = \"unique\"", "var constantToken = strconv.Itoa(os.Getpid())"},
+		{"\t\"context\"\n", "\t\"context\"\n\t\"os\"\n\t\"strconv\"\n"},
+	}},
 	{exercise: 8, name: "the third hint of 8", edits: []edit{
 		{"\ttoken := rand.Text()\n", "\treturn l.try(ctx, ttl)\n}\n\nfunc (l *Lock) try(ctx context.Context, ttl time.Duration) (bool, error) {\n\ttoken := rand.Text()\n"},
 		{countsSleeps, "hint 0" + poll},
