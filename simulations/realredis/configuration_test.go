@@ -6,6 +6,7 @@ import (
 	"context"
 	"os"
 	"regexp"
+	"strconv"
 	"testing"
 	"time"
 
@@ -65,6 +66,26 @@ func TestDocumentedClusterClientFindsTheNewPrimary(t *testing.T) {
 	c.Detach("lock:{after}")
 	c.Failover()
 	require.NoError(t, lockAndUnlock("after"))
+}
+
+// The lab's servers fail over much sooner than Redis does by default, so the page must give both values.
+func TestDocumentedFailoverSettings(t *testing.T) {
+	t.Parallel()
+	const downAfter, nodeTimeout = "down-after-milliseconds", "cluster-node-timeout"
+	ctx, plain := t.Context(), realredis.Start(t)
+	defaultOf := func(setting string) string { return documented(t, setting+"` \\| (\\d+) ms") }
+	lowered := documented(t, "(?:to|调到了)\\s`(\\d+)`")
+
+	sentinel := autoClose(t, redis.NewSentinelClient(&redis.Options{Addr: realredis.StartSentinel(t).Sentinels[0].Addr()}))
+	require.NoError(t, sentinel.Monitor(ctx, "plain", "127.0.0.1", strconv.Itoa(plain.Port), "2").Err())
+	require.Equal(t, defaultOf(downAfter), sentinel.Master(ctx, "plain").Val()[downAfter])
+	require.Equal(t, lowered, sentinel.Master(ctx, "m").Val()[downAfter])
+
+	nodeTimeoutOf := func(s *realredis.Server) string {
+		return autoClose(t, s.Client()).ConfigGet(ctx, nodeTimeout).Val()[nodeTimeout]
+	}
+	require.Equal(t, defaultOf(nodeTimeout), nodeTimeoutOf(plain))
+	require.Equal(t, lowered, nodeTimeoutOf(realredis.StartCluster(t, false).Primaries[0]))
 }
 
 func TestDocumentedFlushGivesTwoHolders(t *testing.T) {

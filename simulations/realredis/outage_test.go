@@ -51,10 +51,11 @@ func TestOutageOfHalfTheTTL(t *testing.T) {
 	}
 }
 
-// The primary and the client's Sentinel stop responding together, as they do if they share a machine.
+// The primary and the client's Sentinel stop responding together, as they do if they share a machine. The lease can
+// survive only because StartSentinel lowers down-after-milliseconds.
 func TestOutageOfThePrimaryAndASentinel(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, "time.Second", documented(t, "`ReadTimeout: (.*?)`"))
+	require.Equal(t, "time.Second", documented(t, "- \\*\\*Sentinel.*?`ReadTimeout: (.*?)`"))
 	const ttl = 30 * time.Second
 	for readTimeout, want := range map[time.Duration]error{0: renewal.ErrLost, time.Second: nil} { // 0 is the default
 		t.Run(fmt.Sprint(readTimeout), func(t *testing.T) {
