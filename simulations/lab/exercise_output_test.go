@@ -200,22 +200,29 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 	testlevel.Long(t)
 	const pexpire = "redis.call('PEXPIRE', KEYS[1], ARGV[2])"
-	mistakes := map[int][]struct{ right, wrong, endOfCause string }{
-		2: {{"rand.Text()", `"the-same-long-token" + rand.Text()[:0]`, `secondacquisitions|都是<token1>`}},
-		3: {{"return 0", "return false", `ontheothers\.|其余分支写return0。`}},
-		4: {{"Publish(ctx, key(l.name)", "Publish(ctx, l.name", `LockandUnlock\.|频道名。`}},
+	replace := strings.NewReplacer
+	tokenInNew := replace("rand.Text()", "l.own", "&Lock{", "&Lock{own: rand.Text(), ", "type Lock struct {", "type Lock struct { own string")
+	mistakes := map[int][]struct {
+		edit       *strings.Replacer
+		endOfCause string
+	}{
+		2: {{tokenInNew, `secondacquisitions|都是<token1>`}},
+		3: {{replace("return 0", "return false"), `ontheothers\.|其余分支写return0。`}},
+		4: {{replace("Publish(ctx, key(l.name)", "Publish(ctx, l.name"), `LockandUnlock\.|频道名。`}},
 		5: {
-			{"return " + pexpire, pexpire, `iftheymatch\.|PEXPIRE的结果。`},
-			{"return " + pexpire, pexpire + " return", `ontheothers\.|其余分支写return0。`},
+			{replace("return "+pexpire, pexpire), `iftheymatch\.|PEXPIRE的结果。`},
+			{replace("return "+pexpire, pexpire+" return"), `ontheothers\.|其余分支写return0。`},
 		},
-		10: {{"tx.SetStock", "db.SetStock", `insteadofdb\.|不要用db。`}},
+		10: {{replace("tx.SetStock", "db.SetStock"), `insteadofdb\.|不要用db。`}},
 	}
 	lab := newLab(t)
 	versions := func(e workshop.Exercise) (all []userlock.Files) {
 		for _, mistake := range mistakes[e.Number] {
 			files, err := e.Solution(lab.Root)
 			require.NoError(t, err)
-			files[e.File()] = []byte(strings.Replace(string(files[e.File()]), mistake.right, mistake.wrong, 1))
+			for name, text := range files {
+				files[name] = []byte(mistake.edit.Replace(string(text)))
+			}
 			all = append(all, files)
 		}
 		return all

@@ -33,7 +33,9 @@ var nilReplies = []answer{
 	afterStep3("a renewal that returns nothing", "the rules of step 1", repliedNil, afterPEXPIRE("return")),
 	afterStep3("a renewal that returns false", "the rules of step 1", repliedNil, afterPEXPIRE("return false")),
 	afterStep3("a renewal that returns 1", "", "", afterPEXPIRE("return 1")),
-	{exercise: 3, solved: true, name: "false instead of 0", breaks: "the contract", advice: repliedNil, edits: []edit{{"return 0", "return false"}}},
+	{exercise: 3, solved: true, name: "false instead of 0", breaks: "the contract", advice: repliedNil, edits: []edit{
+		{"new unlock.lua", "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return false end return redis.call('DEL', KEYS[1])"},
+	}},
 }
 
 // afterPEXPIRE returns the edit that runs this Lua code instead of returning PEXPIRE's result.
