@@ -71,6 +71,21 @@
 // about ten times per second while it waits, so connect to Redis directly if
 // you can.
 //
+// twemproxy 0.5 disconnects on HELLO, so every command fails with EOF. Alibaba
+// Cloud's cluster proxy rejects scripts that compute a key unless
+// script_check_enable is 0; we haven't tested whether unlock.lua counts as one.
+//
+// A hook that prefixes keys stops the wake-ups, because unlock.lua derives the
+// channel from the key. Put the prefix into the lock's name instead. That
+// changes the key, so don't run old and new processes side by side.
+//
+// A lock that Redis grants too late is released in the background. If you have
+// closed the client by then, the key stays for one TTL.
+//
+// Over TLS, go-redis before 9.24 doesn't notice that the server has closed an
+// idle connection. Later versions miss it if the connection was used in the
+// last few seconds.
+//
 // On a slow network, a command can outlast its context's deadline unless the
 // client sets ContextTimeoutEnabled. The lab's simulated network behaves the
 // same with either setting.
