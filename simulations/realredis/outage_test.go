@@ -5,6 +5,7 @@ package realredis_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -74,6 +75,51 @@ func TestOutageOfThePrimaryAndASentinel(t *testing.T) {
 			require.ErrorIs(t, err, want)
 		})
 	}
+}
+
+// documentedFailover returns a setting's default in milliseconds, and the TTL that the manual advises for it.
+func documentedFailover(t *testing.T, setting string) (milliseconds string, ttl time.Duration) {
+	row := setting + "` \\| "
+	ttl, err := time.ParseDuration(documented(t, row+`\d+ ms \| (\d+)`) + "s")
+	require.NoError(t, err)
+	return documented(t, row+`(\d+) ms`), ttl
+}
+
+func TestOutageWithSentinelsDefault(t *testing.T) {
+	t.Parallel()
+	const setting = "down-after-milliseconds"
+	milliseconds, ttl := documentedFailover(t, setting)
+	s := realredis.StartSentinel(t)
+	options := &redis.FailoverOptions{MasterName: "m", ReadTimeout: time.Second}
+	for _, sentinel := range s.Sentinels {
+		require.NoError(t, autoClose(t, sentinel.Client()).Do(t.Context(), "SENTINEL", "SET", "m", setting, milliseconds).Err())
+		options.SentinelAddrs = append(options.SentinelAddrs, sentinel.Addr())
+	}
+	require.NoError(t, holdThrough(t, autoClose(t, redis.NewFailoverClient(options)), ttl, func() {
+		time.Sleep(ttl/3 - ttl/100)
+		s.Primary.Kill()
+	}))
+}
+
+func TestOutageWithClustersDefault(t *testing.T) {
+	t.Parallel()
+	const setting = "cluster-node-timeout"
+	milliseconds, ttl := documentedFailover(t, setting)
+	c := realredis.StartCluster(t, true)
+	servers := slices.Concat(c.Primaries, c.Replicas)
+	var addrs []string
+	for _, server := range servers {
+		require.NoError(t, autoClose(t, server.Client()).ConfigSet(t.Context(), setting, milliseconds).Err())
+		addrs = append(addrs, server.Addr())
+	}
+	options := &redis.ClusterOptions{Addrs: slices.Clone(addrs), ClusterStateReloadInterval: time.Second, ReadTimeout: time.Second}
+	client := autoClose(t, redis.NewClusterClient(options))
+	primary, err := client.MasterForKey(t.Context(), "lock:{job}")
+	require.NoError(t, err)
+	require.NoError(t, holdThrough(t, client, ttl, func() {
+		time.Sleep(ttl/3 - ttl/100)
+		servers[slices.Index(addrs, primary.Options().Addr)].Kill()
+	}))
 }
 
 // subscribedSentinel returns the Sentinel from which the only client expects the news of a failover.
