@@ -55,11 +55,11 @@ func (rt *ruleTest) newToken() {
 	}
 	if !rt.hasNoToken {
 		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), i18n.Text("two different tokens"),
-			i18n.Sprintf("%s in both A's first and second acquisitions", rt.transcript.show(first)))
+			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
 		rt.check(len(second) >= token.MinLength, i18n.Mark("length of the token"), i18n.Text("enough characters to be unique"), second)
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
 		rt.check(other != first, i18n.Mark("first tokens of two processes"), i18n.Text("two different tokens"),
-			i18n.Sprintf("%s in both A's and B's first acquisitions", rt.transcript.show(first)))
+			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))
 	}
 }
 

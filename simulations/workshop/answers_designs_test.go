@@ -65,7 +65,7 @@ var otherDesigns = []answer{
 	}
 ` + plainDelete})},
 	{exercise: 2, name: "the address of the *Lock as a token", breaks: "the contract", rule: "a new token", edits: withToken(asksFirst, importing("fmt"), acquireWith("fmt.Sprintf(\"%p\", l)"))},
-	{exercise: 2, name: "a long token with a counter", breaks: "the contract", rule: "a new token", story: "<token2> in both A's and B's first", edits: withToken(asksFirst, importing("fmt", "sync/atomic"),
+	{exercise: 2, name: "a long token with a counter", breaks: "the contract", rule: "a new token", story: "<token1> twice, in A's and B's first", edits: withToken(asksFirst, importing("fmt", "sync/atomic"),
 		acquireWith(`fmt.Sprint("acquisition-number-", count.Add(1))`), edit{"// Lock is the lock at", "var count atomic.Int64\n\n// Lock is the lock at"})},
 	{exercise: 2, name: "the time in milliseconds as a token", breaks: "the contract", rule: "a new token", edits: withToken(asksFirst, importing("fmt"), acquireWith("fmt.Sprint(time.Now().UnixMilli())"))},
 

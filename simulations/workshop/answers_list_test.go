@@ -168,7 +168,7 @@ var answers = []answer{
 		{"const constantToken = \"unique\"", "var constantToken = rand.Text()"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"crypto/rand\"\n"},
 	}},
-	{exercise: 7, name: "the process ID as a token", breaks: "the contract", story: "1001 in both A's first and second", transcript: "ARGV[1] = 1001", edits: []edit{
+	{exercise: 7, name: "the process ID as a token", breaks: "the contract", story: "1001 twice, in A's first and second", transcript: "ARGV[1] = 1001", edits: []edit{
 		{"const constantToken = \"unique\"", "var constantToken = strconv.Itoa(os.Getpid())"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"os\"\n\t\"strconv\"\n"},
 	}},

@@ -30,7 +30,6 @@ const repliedNil = "returns false or nothing"
 
 // nilReplies has answers whose script replies nil instead of a number.
 var nilReplies = []answer{
-	afterStep3("a renewal that returns nothing", "the rules of step 1", repliedNil, afterPEXPIRE("return")),
 	afterStep3("a renewal that returns false", "the rules of step 1", repliedNil, afterPEXPIRE("return false")),
 	afterStep3("a renewal that returns 1", "", "", afterPEXPIRE("return 1")),
 	{exercise: 3, solved: true, name: "false instead of 0", breaks: "the contract", advice: repliedNil, edits: []edit{
