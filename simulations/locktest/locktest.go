@@ -41,9 +41,10 @@ import (
 // TestLock cannot test a lock that holds a mutex during a command or derives
 // its token from the time.
 //
-// With such a constructor, go test -race also applies to the lock. If a data
-// race stops the judge, TestLock fails and prints the race detector's first
-// report. A pass does not show that the lock is free of data races.
+// go test -race checks the lock only if newLock is a function literal or is
+// defined in a test. If a data race then stops the judge, TestLock fails and
+// prints the race detector's first report. Not every data race stops it, so a
+// pass does not show that the lock has none.
 //
 // TestLock skips races that the lock does not promise to pass. It ignores
 // REDIS_URL.

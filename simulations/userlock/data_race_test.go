@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/parent"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/verdict"
 )
 
@@ -30,7 +31,9 @@ func TestFirstDataRaceIsShownInFull(t *testing.T) {
 		j.processEnded(e)
 		c := j.printable().Conclude(Lock{})
 		require.Equal(t, want, c.Verdict)
-		require.Contains(t, adviceOf(c), "WARNING: DATA RACE\n"+first)
+		for _, advice := range []string{adviceOf(c), markdown.Render(adviceOf(c), false)} {
+			require.Regexp(t, `WARNING: DATA RACE\n +Write by goroutine 7:(\n +lock.go:12){300}`, advice)
+		}
 		require.NotRegexp(t, "a later report|printed by|bug in the lab|Remove the cause", adviceOf(c))
 	}
 }
