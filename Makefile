@@ -32,6 +32,9 @@ setting-of = $(if $(filter command,$(origin $2)),$($2),$($1))
 # With -trimpath, clones and temporary copies share compiled packages. Stack traces then show import paths instead of folders,
 # and .build/lab finds the source code only if the program or the working folder is in a clone. The first make judge for a lock
 # in another module compiles the packages of the lab once more.
+#
+# To share compiled packages with your own go test, or to use a debugger, set FAST_BUILD=0 in the environment and delete
+# .build/lab.
 FAST_BUILD ?= $(if $(filter bench bench-explore,$(MAKECMDGOALS)),0,1)
 ifneq ($(call setting-of,FAST_BUILD,fast_build),0)
 user-flags := $(shell GOTOOLCHAIN=local go env GOFLAGS 2> /dev/null)

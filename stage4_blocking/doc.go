@@ -73,18 +73,20 @@
 //
 // twemproxy 0.5 disconnects on HELLO, so every command fails with EOF. Alibaba
 // Cloud's cluster proxy rejects scripts that compute a key unless
-// script_check_enable is 0; we haven't tested whether unlock.lua counts as one.
+// script_check_enable is 0 (https://help.aliyun.com/document_detail/92942.html).
+// We don't know whether that includes the channel name in unlock.lua.
 //
 // A hook that prefixes keys stops the wake-ups, because unlock.lua derives the
-// channel from the key. Put the prefix into the lock's name instead. That
-// changes the key, so don't run old and new processes side by side.
+// channel from the key, and a handoff can then take ten seconds. Put the prefix
+// into the lock's name instead. That changes the key, so don't run old and new
+// processes side by side.
 //
 // A lock that Redis grants too late is released in the background. If you have
 // closed the client by then, the key stays for one TTL.
 //
 // Over TLS, go-redis before 9.24 doesn't notice that the server has closed an
 // idle connection. Later versions miss it if the connection was used in the
-// last few seconds.
+// last few seconds. A release can therefore still fail after CLIENT KILL.
 //
 // On a slow network, a command can outlast its context's deadline unless the
 // client sets ContextTimeoutEnabled. The lab's simulated network behaves the

@@ -85,6 +85,7 @@ func documentedFailover(t *testing.T, setting string) (milliseconds string, ttl 
 	return documented(t, row+`(\d+) ms`), ttl
 }
 
+// The lab's short failover-timeout stays, because with the default a split vote would fail the test by chance.
 func TestOutageWithSentinelsDefault(t *testing.T) {
 	t.Parallel()
 	const setting = "down-after-milliseconds"
@@ -118,7 +119,7 @@ func TestOutageWithClustersDefault(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, holdThrough(t, client, ttl, func() {
 		time.Sleep(ttl/3 - ttl/100)
-		servers[slices.Index(addrs, primary.Options().Addr)].Kill()
+		servers[slices.Index(addrs, primary.Options().Addr)].Pause() // a hang delays the client more than a crash
 	}))
 }
 

@@ -72,6 +72,7 @@ func (c Conclusion) shortTTLFix() string {
 		"Then judge it again.", max(c.choice.TTL, time.Second))
 }
 
+// isGoLockWithWatchdog relies on the judge choosing a TTL only for a program.
 func (c Conclusion) isGoLockWithWatchdog() bool { return c.choice.TTL == 0 && c.Renews != nil }
 
 // watchdogUntestedBelow returns the TTL of the races if they say nothing about the watchdog with a shorter one.

@@ -63,8 +63,8 @@
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock.
-//   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses short-ttl's, a pass
-//     doesn't show that its watchdog keeps a lease of less than 10 s, and the result says so.
+//   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses a TTL below
+//     one second, a pass doesn't show that its watchdog keeps a lease of less than 10 s, and the result says so.
 //   - The race renewal-hangs catches a watchdog that reports a loss only after its renewal returns. It asks for a TTL of
 //     3 s, or 10 s if the judge chose that for a program, and is skipped if the lock refuses the TTL. A program's renewal
 //     hangs for at least a whole lease, even a constant one of up to 10 s, unless its own client gives up first. With LOCK=,
