@@ -61,7 +61,7 @@ func TestDataRaceIsShown(t *testing.T) {
 	for _, settings := range []string{"", "halt_on_error=1", "log_path=report"} {
 		t.Setenv("GORACE", settings)
 		output := command("./test.exe")
-		require.Regexp(t, `(?s)^--- FAIL: TestLock.*not judged: Go's race detector.*Fix it and run the test again`, output)
+		require.Regexp(t, `(?s)^--- FAIL: TestLock.*not judged: Go's race detector.*Fix the data race and run the test again`, output)
 		require.Equal(t, 1, strings.Count(output, "WARNING: DATA RACE"), output)
 		require.Regexp(t, `\(\*Lock\)\.watch.*\n.*lock\.go:\d+`, output)
 		require.NotContains(t, output, "bug in the lab")

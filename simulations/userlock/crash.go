@@ -175,7 +175,7 @@ var (
 	fatalLine    = regexp.MustCompile(`(?m)^(panic: |fatal error: ).*$`)
 	subscription = regexp.MustCompile(`go-redis/v9\.\(\*(PubSub|channel)\)`)
 	failLine     = regexp.MustCompile(`--- FAIL: `) // the lock's output before it may lack a newline
-	dataRace     = regexp.MustCompile(`(?s)(WARNING: DATA RACE\n.*?)\n={18}`)
+	dataRace     = regexp.MustCompile(`(?s)(WARNING: DATA RACE\n.*?\n)={18}`)
 	logLine      = regexp.MustCompile(`(?m)^ +\S+\.go:\d+: (.+)$`)
 	runnerLine   = regexp.MustCompile(`(?m)^(runtime: | *--- FAIL: ).*\n`) // printed before a fatal line
 )

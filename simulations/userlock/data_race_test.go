@@ -31,8 +31,8 @@ func TestFirstDataRaceIsShownInFull(t *testing.T) {
 		j.processEnded(e)
 		c := j.printable().Conclude(Lock{})
 		require.Equal(t, want, c.Verdict)
-		for _, advice := range []string{adviceOf(c), markdown.Render(adviceOf(c), false)} {
-			require.Regexp(t, `WARNING: DATA RACE\n +Write by goroutine 7:(\n +lock.go:12){300}`, advice)
+		for _, advice := range []string{adviceOf(c), markdown.Render(c.GuidanceInMarkdown()[0], false)} {
+			require.Regexp(t, `WARNING: DATA RACE\n *Write by goroutine 7:(\n +lock.go:12){300}`, advice)
 		}
 		require.NotRegexp(t, "a later report|printed by|bug in the lab|Remove the cause", adviceOf(c))
 	}
