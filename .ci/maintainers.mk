@@ -96,7 +96,7 @@ check-postgres-tests:
 #
 #   check-api         compares the exported API with the last release; .ci/check-api has the details
 #   check-systems     runs go vet for Windows and macOS, on all three modules and their tests
-#   check-new-client  runs the tests of the shop, locktest and sticky, and one of preflight, with a newer go-redis
+#   check-new-client  runs the tests of the shop, locktest, sticky and preflight with a newer go-redis
 #   check-code        runs gofmt, go vet, staticcheck and go mod tidy -diff, and builds the stages as Go 1.24 code
 #   check-docs        checks every starter and answer of the exercises, and the generated documents
 #   check-race        runs the quick tests of concurrent packages with the race detector
@@ -140,13 +140,12 @@ check-systems:
 # Users of locktest may have a newer go-redis than go.mod. A copy of go.mod selects it.
 new-client := github.com/redis/go-redis/v9@v9.24.1
 check-new-client:
-	@echo 'the shop, locktest and sticky with $(new-client)'
+	@echo 'the shop, locktest, sticky and preflight with $(new-client)'
 	@mkdir -p .build && cp go.mod .build/new-client.mod && cp go.sum .build/new-client.sum
 	@go get -modfile=.build/new-client.mod $(new-client)
 	@$(long-test) -modfile=.build/new-client.mod -skip TestInVendorFolder ./simulations/internal/shopcheck ./simulations/locktest \
-		./simulations/internal/sticky
+		./simulations/internal/sticky ./simulations/preflight
 	@go test -tags newclient -vet=off -modfile=.build/new-client.mod -run TestMultiDB ./simulations/beyond
-	@$(long-test) -modfile=.build/new-client.mod -run TestSubscriptionIsNoBypass ./simulations/preflight
 
 check-docs: lab
 	$(LAB) exercises-check

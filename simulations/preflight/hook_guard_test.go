@@ -8,11 +8,15 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/preflight"
 	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/world"
 	lua "redislocklab/stage3_lua"
 )
 
@@ -55,7 +59,33 @@ func requireBypass(t *testing.T, subject locks.Subject, file string) {
 	require.Regexp(t, " at "+file+`:\d+, .*WithTimeout`, said.Reason)
 }
 
+// copyKeepsHooks reports whether a client from WithTimeout has the original's hooks, as it does since go-redis 9.24.
+func copyKeepsHooks(t *testing.T) (keeps bool) {
+	locks.WithRedis(func(connect func() redis.UniversalClient) {
+		client := connect().(*redis.Client)
+		client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+			keeps = keeps || cmds[0].Name() == "echo"
+			return send(ctx, cmds)
+		}))
+		require.NoError(t, client.WithTimeout(time.Minute).Echo(t.Context(), "copy").Err())
+	})
+	return keeps
+}
+
+// commandsSeen counts the commands that the judge sees in a run that reaches every place of withExtra.
+func commandsSeen(t *testing.T, subject locks.Subject) int {
+	everyPlace := world.Scenario{About: judge.OwnerOnly, Story: func(w *world.World) {
+		w.A.TryLock(world.TTL)
+		w.B.TryLock(world.TTL)
+		w.Advance(world.TTL / 2)
+		w.A.Unlock()
+	}}
+	return simulations.Play(t, everyPlace, subject).Trace.Commands()
+}
+
+// The judge must either see a copied client's command or refuse the lock. make check-new-client tests the first case.
 func TestCommandThatBypassesTheHookIsRefused(t *testing.T) {
+	keepsHooks, withoutExtra := copyKeepsHooks(t), commandsSeen(t, subjectWithExtra("", nil))
 	ctx := context.Background()
 	get := func(pipe redis.Pipeliner) error { return pipe.Get(ctx, "other").Err() }
 	for name, send := range map[string]func(*redis.Client){
@@ -69,7 +99,13 @@ func TestCommandThatBypassesTheHookIsRefused(t *testing.T) {
 			t.Run(name+" in "+place, func(t *testing.T) {
 				require.Nil(t, preflight.Check(t, subjectWithExtra(place, send)).Said)
 				sendOnCopy := func(c *redis.Client) { send(c.WithTimeout(time.Second)) }
-				requireBypass(t, subjectWithExtra(place, sendOnCopy), "hook_guard_test.go")
+				withCopy := subjectWithExtra(place, sendOnCopy)
+				if !keepsHooks {
+					requireBypass(t, withCopy, "hook_guard_test.go")
+					return
+				}
+				require.Nil(t, preflight.Check(t, withCopy).Said)
+				require.Greater(t, commandsSeen(t, withCopy), withoutExtra)
 			})
 		}
 	}
@@ -90,7 +126,11 @@ func TestOurLocksAreRefusedOnlyWithACopiedClient(t *testing.T) {
 				}
 				return subject.Holder(copies, name)
 			}
-			requireBypass(t, withCopies, `\w+\.go`)
+			if copyKeepsHooks(t) {
+				require.Nil(t, preflight.Check(t, withCopies).Said)
+			} else {
+				requireBypass(t, withCopies, `\w+\.go`)
+			}
 		})
 	}
 }
