@@ -151,7 +151,7 @@ var mistaken = []answer{
 		{"return l.client.Del(", "if n, err := l.client.Exists(ctx, key(l.name)).Result(); n == 0 { return 0, err }\nreturn l.client.Del("},
 	}},
 	{
-		exercise: 3, name: "a forgotten return 0", breaks: "the contract", advice: "return 0 on the others",
+		exercise: 3, name: "a forgotten return 0", breaks: "the contract", advice: repliedNil,
 		story: `Unlock after the end of the lease: expected ErrNotHeld, got the error "redis: nil"`,
 		edits: []edit{
 			{"// TODO: one script instead of GET, compare, DEL.", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()"},
@@ -159,7 +159,7 @@ var mistaken = []answer{
 		},
 	},
 	{
-		exercise: 3, name: "a forgotten return before DEL", breaks: "the contract", advice: "return 1 at the end of the path",
+		exercise: 3, name: "a forgotten return before DEL", breaks: "the contract", advice: repliedNil,
 		story: "redis: nil",
 		edits: []edit{
 			{"// TODO: one script instead of GET, compare, DEL.", "return " + deleteIfOurs + "[]string{key(l.name)}, token).Int64()"},

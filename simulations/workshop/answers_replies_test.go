@@ -26,15 +26,36 @@ var zeroRenewals = []answer{
 		edit{"return redis.call('PEXPIRE', KEYS[1],", "redis.call('SET', KEYS[1], 'other', 'PX',"}),
 }
 
-const repliedNil = "returns false or nothing"
+const repliedNil = "must return a number: 1 if it changed the key, and 0 if it didn't"
 
-// nilReplies has answers whose script replies nil instead of a number.
+// nilReplies has answers whose script replies nil instead of a number. After each mistake comes the script that results from
+// following the advice.
 var nilReplies = []answer{
 	afterStep3("a renewal that returns false", "the rules of step 1", repliedNil, afterPEXPIRE("return false")),
 	afterStep3("a renewal that returns 1", "", "", afterPEXPIRE("return 1")),
-	{exercise: 3, solved: true, name: "false instead of 0", breaks: "the contract", advice: repliedNil, edits: []edit{
-		{"new unlock.lua", "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return false end return redis.call('DEL', KEYS[1])"},
-	}},
+
+	nilRelease("a bare return", "if not ours then return end return redis.call('DEL', KEYS[1])"),
+	nilRelease("false instead of 0", "if not ours then return false end return redis.call('DEL', KEYS[1])"),
+	releaseWith("an early return 0", "if not ours then return 0 end return redis.call('DEL', KEYS[1])"),
+
+	nilRelease("no return 0", "if ours then return redis.call('DEL', KEYS[1]) end"),
+	releaseWith("a final return 0", "if ours then return redis.call('DEL', KEYS[1]) end return 0"),
+
+	nilRelease("no return after DEL", "if not ours then return 0 end redis.call('DEL', KEYS[1])"),
+	releaseWith("return 1 after DEL", "if not ours then return 0 end redis.call('DEL', KEYS[1]) return 1"),
+}
+
+// releaseWith returns exercise 3's answer with this script, in which ours says whether the key has the caller's token.
+func releaseWith(name, lua string) answer {
+	script := "local ours = redis.call('GET', KEYS[1]) == ARGV[1] " + lua
+	return answer{exercise: 3, solved: true, name: name, edits: []edit{{"new unlock.lua", script}}}
+}
+
+// nilRelease is releaseWith for a script that replies nil on one path.
+func nilRelease(name, lua string) answer {
+	a := releaseWith(name, lua)
+	a.breaks, a.advice = "the contract", repliedNil
+	return a
 }
 
 // afterPEXPIRE returns the edit that runs this Lua code instead of returning PEXPIRE's result.
@@ -62,7 +83,7 @@ var wakeUps = []answer{
 	},
 	{exercise: 4, solved: true, name: "no message on any channel", breaks: "handoff", edits: afterDEL("return 1")},
 	{
-		exercise: 4, solved: true, name: "no return after PUBLISH", breaks: "the contract", advice: "return 1 at the end of the path",
+		exercise: 4, solved: true, name: "no return after PUBLISH", breaks: "the contract", advice: repliedNil,
 		edits: afterDEL("redis.call('PUBLISH', KEYS[1] .. ':free', '')"),
 	},
 	{exercise: 4, solved: true, name: "return 1 after PUBLISH", edits: afterDEL("redis.call('PUBLISH', KEYS[1] .. ':free', '') return 1")},

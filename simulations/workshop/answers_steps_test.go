@@ -98,7 +98,7 @@ var lateMistakes = []answer{
 	afterStep3("a renewal that extends nothing", "the rules of step 1", "", neverReset, edit{"redis.call('PEXPIRE', KEYS[1], ARGV[2])", "1"}),
 	afterStep3("a successful renewal that replies nil", "the rules of step 1", repliedNil, edit{renewalsEnd, "redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend"}),
 
-	afterStep3("a renewal without return 0", "the rules of step 3", "return 0 on the others", edit{renewalsEnd, "return redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend"}),
+	afterStep3("a renewal without return 0", "the rules of step 3", repliedNil, edit{renewalsEnd, "return redis.call('PEXPIRE', KEYS[1], ARGV[2])\nend"}),
 	afterStep3("a reply of 0 that is ignored", "the rules of step 3", "", edit{"extended == 0", "extended < 0"}),
 }
 

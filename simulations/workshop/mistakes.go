@@ -67,7 +67,7 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	case f.Cause == cause.ScriptReturnsNil:
 		return i18n.Text("A script that returns false or nothing replies with nil, which go-redis reports as the error redis.Nil. " +
 			"Every path through the script must return a number: " +
-			"write return 1 at the end of the path that changes the key, and return 0 on the others.")
+			"1 if it changed the key, and 0 if it didn't.")
 	case f.Cause == cause.ReturnsNil:
 		return i18n.Text("go-redis reports a nil reply as the error redis.Nil. Check for it with errors.Is(err, redis.Nil).")
 	case f.Verdict != verdict.Broken:
