@@ -113,14 +113,45 @@ func TestOutageWithClustersDefault(t *testing.T) {
 		require.NoError(t, autoClose(t, server.Client()).ConfigSet(t.Context(), setting, milliseconds).Err())
 		addrs = append(addrs, server.Addr())
 	}
-	options := &redis.ClusterOptions{Addrs: slices.Clone(addrs), ClusterStateReloadInterval: time.Second, ReadTimeout: time.Second}
-	client := autoClose(t, redis.NewClusterClient(options))
+	client := autoClose(t, advisedClusterClient(addrs))
 	primary, err := client.MasterForKey(t.Context(), "lock:{job}")
 	require.NoError(t, err)
 	require.NoError(t, holdThrough(t, client, ttl, func() {
 		time.Sleep(ttl/3 - ttl/100)
 		servers[slices.Index(addrs, primary.Options().Addr)].Pause() // a hang delays the client more than a crash
 	}))
+}
+
+// The lock's own primary stays healthy, while another one hangs and has no replica.
+func TestOutageOfAnotherShard(t *testing.T) {
+	t.Parallel()
+	const setting, ttl = "cluster-require-full-coverage", 15 * time.Second
+	for value, want := range map[string]error{"yes": renewal.ErrLost, "no": nil} {
+		t.Run(value, func(t *testing.T) {
+			t.Parallel()
+			c := realredis.StartCluster(t, false)
+			var addrs []string
+			for _, server := range c.Primaries {
+				admin := autoClose(t, server.Client())
+				require.Equal(t, "yes", admin.ConfigGet(t.Context(), setting).Val()[setting], "the default")
+				require.NoError(t, admin.ConfigSet(t.Context(), setting, value).Err())
+				addrs = append(addrs, server.Addr())
+			}
+			client := autoClose(t, advisedClusterClient(addrs))
+			own, err := client.MasterForKey(t.Context(), "lock:{job}")
+			require.NoError(t, err)
+			other := c.Primaries[(slices.Index(addrs, own.Options().Addr)+1)%len(addrs)]
+			require.ErrorIs(t, holdThrough(t, client, ttl, other.Pause), want)
+			require.Equal(t, want != nil, redis.IsClusterDownError(own.Get(t.Context(), "lock:{job}").Err()))
+		})
+	}
+}
+
+// advisedClusterClient returns a client with the options that the manual advises.
+func advisedClusterClient(addrs []string) *redis.ClusterClient {
+	return redis.NewClusterClient(&redis.ClusterOptions{
+		Addrs: slices.Clone(addrs), ClusterStateReloadInterval: time.Second, ReadTimeout: time.Second,
+	})
 }
 
 // subscribedSentinel returns the Sentinel from which the only client expects the news of a failover.
