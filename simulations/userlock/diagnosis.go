@@ -165,9 +165,11 @@ func (f Finding) acceptsFailedTry() bool {
 	return f.Race == races.FailedTry.Name && f.conflict().Conflict.Kind == trace.NeverAcquired && f.hasEvent(trace.Lost)
 }
 
-// missesLossDuringRenewal reports whether the holder in renewal-hangs has sent a renewal and was not told of its loss.
+// missesLossDuringRenewal reports whether the holder in renewal-hangs or slow-renewal has sent a renewal that hangs, and was
+// not told of its loss.
 func (f Finding) missesLossDuringRenewal() bool {
-	return f.Race == races.RenewalHangs.Name && f.Invariant == judge.Told && f.hasEvent(trace.Lost) && !f.hasEvent(trace.Told)
+	hangs := f.Race == races.RenewalHangs.Name || f.Race == races.SlowRenewal.Name
+	return hangs && f.Invariant == judge.Told && f.hasEvent(trace.Lost) && !f.hasEvent(trace.Told)
 }
 
 // lacksScript reports whether a sequence has emptied the script cache, and the lock has sent no script since it got NOSCRIPT.

@@ -1,10 +1,13 @@
 package userlock
 
 import (
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/sequences"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/trace"
 )
 
@@ -33,10 +36,6 @@ func (f Finding) Remark() string {
 	if f.acceptsFailedTry() {
 		return i18n.Text("The lock reported success although it could not reach Redis. It must return the error, or false.")
 	}
-	if f.missesLossDuringRenewal() {
-		return i18n.Text("A renewal that gets no reply can hang until after the lease has expired. " +
-			"The lock must report the loss without waiting for it, for example from a separate timer.")
-	}
 	if f.conflict().Conflict.Kind == trace.FalseLoss && f.consequenceOfFalseLoss() == Failure {
 		return i18n.Text("The lock cancelled its Context although nothing had gone wrong, so its holder cannot finish its work.")
 	}
@@ -62,4 +61,15 @@ func (f Finding) Remark() string {
 	}
 	return i18n.Text("Unlock gets the wait's context, which can be cancelled while the holder works. " +
 		"It must release the lock anyway instead of returning early with that context's error.")
+}
+
+// introduceSlowNetwork returns the text above the timeline of slow-renewal, because a slow network has no events of its
+// own. It returns "" for other runs, and if the race has ended before it slowed the network down.
+func (f Finding) introduceSlowNetwork() string {
+	if f.Race != races.SlowRenewal.Name || !f.hasEvent(trace.CutOff) {
+		return ""
+	}
+	text := i18n.Text("Once A holds the lock, each request and each reply takes about a fifth of a lease. " +
+		"A successful renewal's row shows when Redis executed it, so A gets the reply that much later.")
+	return drawing.Fill(markdown.Width-4, text) + "\n"
 }

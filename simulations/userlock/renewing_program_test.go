@@ -29,7 +29,8 @@ func TestSequencesInRealTime(t *testing.T) {
 	server := realredis.Start(t)
 	connect := realredis.Redis{Connect: func() redis.UniversalClient { return server.Client() }}
 	play := func(t *testing.T, bug, name string, renews ...string) (Finding, Conclusion) {
-		notifies := name == "work-after-wait" || name == "renewal-hangs" // elsewhere, the report of a loss would make up for the bug
+		// In other races, the report of a loss would make up for the bug.
+		notifies := name == "work-after-wait" || name == "renewal-hangs" || name == "slow-renewal"
 		lock := programWith(t, renewingPrefix+bug)
 		if notifies {
 			lock.Program = "OFFERS=lost " + lock.Program
@@ -46,7 +47,7 @@ func TestSequencesInRealTime(t *testing.T) {
 			t.Skip(found.Reason)
 		}
 		promises := []judge.Invariant{judge.OwnerOnly, judge.NoOrphan, judge.Told}
-		return found, Conclusion{Judged: Judged{Promises: promises, OnlyCrashes: true}}
+		return found, Conclusion{Judged: Judged{Promises: promises, OnlyCrashes: true}, ServerRaces: []Finding{found}}
 	}
 	var all sync.WaitGroup
 	defer all.Wait()
@@ -79,6 +80,7 @@ func TestSequencesInRealTime(t *testing.T) {
 		{"keeps the first period", "two-ttls", TwoHolders},
 		{"counts from the start of the wait", "work-after-wait", Failure},
 		{"waits for the reply", "renewal-hangs", Unprotected},
+		{"counts from the reply", "slow-renewal", Unprotected},
 		{"takes by force", "work-after-wait", Unprotected},
 	} {
 		all.Go(func() {
@@ -92,8 +94,8 @@ func TestSequencesInRealTime(t *testing.T) {
 				case "failed-try":
 					require.Empty(t, c.Solution(found), "no lesson is about this bug")
 					require.Contains(t, found.Remark(), "It must return the error")
-				case "renewal-hangs":
-					require.Contains(t, found.Remark(), "a separate timer")
+				case "renewal-hangs", "slow-renewal":
+					require.Contains(t, strings.Join(c.timerAdvice(), " "), countFromTheSend)
 				}
 			})
 		})
@@ -277,7 +279,11 @@ func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time
 				l.renewalFailed.Store(true)
 				return
 			}
-			l.validUntil.Store(sent.Add(ttl * 8 / 10).UnixMilli())
+			validUntil := sent.Add(ttl * 8 / 10)
+			if l.bug == "counts from the reply" {
+				validUntil = time.Now().Add(ttl)
+			}
+			l.validUntil.Store(validUntil.UnixMilli())
 		}
 	}
 }

@@ -251,7 +251,7 @@ func (f Finding) Failure() string {
 
 // render fills the fields that are not in JSON. Only the parent process calls it.
 func (f *Finding) render() {
-	f.Story = f.Message
+	f.Story = f.Message + f.introduceSlowNetwork()
 	if f.RuleName != "" {
 		f.Story = f.Transcript + f.Story
 	}

@@ -97,12 +97,18 @@ func TestHolderMustBeToldWhileARenewalHangs(t *testing.T) {
 		t.Run(design, func(t *testing.T) {
 			playWithWatchdog(t, "partition", keeperWith(design)).Require(t, verdict.Holds, judge.Told)
 			playWithWatchdog(t, "renewal-hangs", keeperWith(design)).Require(t, want, judge.Told)
+			if want == verdict.Holds { // every design counts from the reply
+				want = verdict.Broken
+			}
+			playWithWatchdog(t, "slow-renewal", keeperWith(design)).Require(t, want, judge.Told)
 		})
 	}
 }
 
-func TestOurWatchdogsPassRenewalHangs(t *testing.T) {
+func TestOurWatchdogsTellTheHolderInTime(t *testing.T) {
 	for _, subject := range beyond.Columns()[4:7] { // stage 5, fenced and quorum
-		playWithWatchdog(t, "renewal-hangs", subject).Require(t, verdict.Holds, judge.Told)
+		for _, race := range []string{"renewal-hangs", "slow-renewal"} {
+			playWithWatchdog(t, race, subject).Require(t, verdict.Holds, judge.Told)
+		}
 	}
 }

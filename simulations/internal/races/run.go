@@ -70,6 +70,24 @@ func (r run) acquire(a *world.Actor) {
 	r.MustOwn(a)
 }
 
+// acquireShortLease acquires a lease that a lost request can outlast, or skips the race. It returns the TTL that it asked for.
+//
+// A program has its own client, which may never time out. So its request hangs for at least a whole lease, even a constant
+// one. A lock in Go keeps the simulated read timeout, because a context's deadline ends go-redis's retries, so a longer hang
+// could be a false alarm. Such a lock skips the race if its lease is constant.
+func (r run) acquireShortLease(a *world.Actor) time.Duration {
+	lease := max(3*time.Second, r.ShortestTTL)
+	if r.Program {
+		r.FailLate()
+	} else if r.Constant {
+		r.Skip(i18n.Text("the lease does not depend on the TTL"))
+	}
+	if !r.attempt(a, lease) {
+		r.Skip(i18n.Text("the lock refuses a short TTL with an error"))
+	}
+	return lease
+}
+
 // unlock calls Unlock, and lets it return.
 func (r run) unlock(a *world.Actor) {
 	a.Unlock()

@@ -1,0 +1,97 @@
+package userlock
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/races"
+	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/judge"
+	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/verdict"
+)
+
+const (
+	countFromTheSend = "a separate timer that counts from just before the acquisition, or the last successful renewal, was sent"
+	slowReplies      = "each request and each reply takes"
+)
+
+// timerLock returns the lock in testdata/timer after these replacements, which are pairs of an old and a new text.
+func timerLock(t *testing.T, replacements ...string) Lock {
+	source, err := os.ReadFile("testdata/timer/lock.go")
+	require.NoError(t, err)
+	for i := 0; i < len(replacements); i += 2 {
+		require.Contains(t, string(source), replacements[i])
+	}
+	edited, folder := strings.NewReplacer(replacements...).Replace(string(source)), t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "lock.go"), []byte(edited), 0o600))
+	return Lock{Folder: folder, Bounds: DefaultBounds(), Length: DefaultLength()}
+}
+
+func TestFollowingTheAdviceAboutATimer(t *testing.T) {
+	testlevel.Long(t)
+	for name, test := range map[string]struct {
+		design []string
+		race   string // of the worst violation; "": the explorer finds it
+	}{
+		"stops at an error": {nil, races.SlowRenewal.Name},
+		"keeps trying":      {[]string{"cancel() // the renewal has failed", ""}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			c := concludeLock(t, timerLock(t, test.design...))
+			require.Contains(t, c.Broken, judge.Told)
+			require.Equal(t, test.race, c.Violations[0].Race)
+			require.Equal(t, 1, strings.Count(adviceOf(c), countFromTheSend), adviceOf(c))
+			require.Contains(t, adviceOf(c), "after 90 percent of the TTL")
+
+			advised := append(test.design, "Reset(valid)", "Reset(valid - time.Since(sent))", "valid := ttl", "valid := ttl * 90 / 100")
+			c = concludeLock(t, timerLock(t, advised...))
+			require.Equal(t, verdict.Holds, c.Verdict, "%s%v", c.Reason, c.Broken)
+			require.NotContains(t, adviceOf(c), countFromTheSend)
+		})
+	}
+}
+
+// make replay prints only the story.
+func TestReplayOfSlowRenewalMentionsTheSlowReplies(t *testing.T) {
+	testlevel.Long(t)
+	for want, replacements := range map[verdict.Verdict][]string{
+		verdict.Broken:     nil,
+		verdict.Holds:      {"Reset(valid)", "Reset(valid - time.Since(sent))"},
+		verdict.NotOffered: {"token, sent :=", "ttl = 10 * time.Second; token, sent :="},
+	} {
+		lock := timerLock(t, replacements...)
+		lock.Race = races.SlowRenewal.Name
+		found := concludeLock(t, lock).Last()
+		require.Equal(t, want, found.Verdict, found.Story)
+		require.Equal(t, found.hasVerdict(), strings.Contains(found.Story, slowReplies), found.Story)
+	}
+}
+
+// The delay must follow the lease that the program really gets.
+func TestSlowRenewalOfAProgram(t *testing.T) {
+	testlevel.Long(t)
+	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+	for name, test := range map[string]struct {
+		settings, bug string
+		want          verdict.Verdict
+	}{
+		"a constant lease":           {"LEASE=2s", "counts from the reply", verdict.Broken},
+		"a constant lease, no bug":   {"LEASE=2s", "", verdict.Holds},
+		"a timeout before the reply": {"READ_TIMEOUT=200ms", "", verdict.Holds},
+	} {
+		t.Run(name, func(t *testing.T) {
+			lock := renewingProgram(t, "OFFERS=lost "+test.settings, test.bug)
+			lock.Race = races.SlowRenewal.Name
+			c := concludeLock(t, lock)
+			found, played := c.race(lock.Race)
+			require.True(t, played, c.Last().Reason)
+			found.Run.Require(t, test.want, judge.Told)
+		})
+	}
+}
