@@ -200,6 +200,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 	testlevel.Long(t)
 	const pexpire = "redis.call('PEXPIRE', KEYS[1], ARGV[2])"
+	const endOfNilAdvice = `0ifitdidn't\.|没有修改就返回0。`
 	replace := strings.NewReplacer
 	tokenInNew := replace("rand.Text()", "l.own", "&Lock{", "&Lock{own: rand.Text(), ", "type Lock struct {", "type Lock struct { own string")
 	mistakes := map[int][]struct {
@@ -207,11 +208,16 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 		endOfCause string
 	}{
 		2: {{tokenInNew, `secondacquisitions|都是<token1>`}},
-		3: {{replace("return 0", "return false"), `ontheothers\.|其余分支写return0。`}},
+		3: {
+			{replace("return 0", "return false"), endOfNilAdvice},
+			{replace("return 0", "return"), endOfNilAdvice},
+			{replace("return 0", ""), endOfNilAdvice},
+			{replace("return redis.call('DEL', KEYS[1])", "redis.call('DEL', KEYS[1]) return"), endOfNilAdvice},
+		},
 		4: {{replace("Publish(ctx, key(l.name)", "Publish(ctx, l.name"), `LockandUnlock\.|频道名。`}},
 		5: {
 			{replace("return "+pexpire, pexpire), `iftheymatch\.|PEXPIRE的结果。`},
-			{replace("return "+pexpire, pexpire+" return"), `ontheothers\.|其余分支写return0。`},
+			{replace("return "+pexpire, pexpire+" return"), endOfNilAdvice},
 		},
 		10: {{replace("tx.SetStock", "db.SetStock"), `insteadofdb\.|不要用db。`}},
 	}
