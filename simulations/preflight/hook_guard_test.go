@@ -112,7 +112,7 @@ func TestCommandThatBypassesTheHookIsRefused(t *testing.T) {
 }
 
 // Some of these locks send from goroutines, subscribe, or use several servers.
-func TestOurLocksAreRefusedOnlyWithACopiedClient(t *testing.T) {
+func TestOurLocksAreRefusedOnlyWithoutHooks(t *testing.T) {
 	testlevel.Long(t)
 	for _, subject := range beyond.Columns() {
 		t.Run(subject.Name, func(t *testing.T) {

@@ -76,7 +76,8 @@
 //     ContextTimeoutEnabled, so a deadline on the renewal does not replace a timer.
 //   - The race slow-renewal catches a watchdog that counts its lease from a renewal's reply. It has the limits of
 //     renewal-hangs. Its replies take a fifth of the lease, so it also misses a watchdog whose safety margin is at least that
-//     long, and one that renews so late, such as at two thirds of the TTL, that its timer fires before the reply arrives.
+//     long. It misses one whose timer fires before the first renewal has finished, too. That happens if it renews as late as
+//     two thirds of the TTL, or needs several round trips for a renewal.
 //   - A late renewal never gets its reply in the simulation, so the judge can miss an old watchdog that reacts to that
 //     reply by stopping a later acquisition's. A watchdog may only stop itself.
 //   - With LOCK=, jitter from crypto/rand may keep a lock from being judged, so use math/rand.

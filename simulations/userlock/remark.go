@@ -70,6 +70,7 @@ func (f Finding) introduceSlowNetwork() string {
 		return ""
 	}
 	text := i18n.Text("Once A holds the lock, each request and each reply takes about a fifth of a lease. " +
-		"A successful renewal's row shows when Redis executed it, so A gets the reply that much later.")
+		"The timeline shows a renewal when Redis executes it, and the reply arrives later. " +
+		"A renewal that is already on its way when A is cut off still succeeds.")
 	return drawing.Fill(markdown.Width-4, text) + "\n"
 }

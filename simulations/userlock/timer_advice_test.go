@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	countFromTheSend = "a separate timer that counts from just before the acquisition, or the last successful renewal, was sent"
+	countFromTheSend = "a separate timer that counts from just before you sent the acquisition or the last successful renewal"
 	slowReplies      = "each request and each reply takes"
 )
 
@@ -47,7 +47,7 @@ func TestFollowingTheAdviceAboutATimer(t *testing.T) {
 			require.Contains(t, c.Broken, judge.Told)
 			require.Equal(t, test.race, c.Violations[0].Race)
 			require.Equal(t, 1, strings.Count(adviceOf(c), countFromTheSend), adviceOf(c))
-			require.Contains(t, adviceOf(c), "after 90 percent of the TTL")
+			require.Contains(t, adviceOf(c), "after 90 percent of the lease")
 
 			advised := append(test.design, "Reset(valid)", "Reset(valid - time.Since(sent))", "valid := ttl", "valid := ttl * 90 / 100")
 			c = concludeLock(t, timerLock(t, advised...))
@@ -55,6 +55,16 @@ func TestFollowingTheAdviceAboutATimer(t *testing.T) {
 			require.NotContains(t, adviceOf(c), countFromTheSend)
 		})
 	}
+}
+
+func TestNoAdviceAboutATimerIfPromisesOmitsTold(t *testing.T) {
+	testlevel.Long(t)
+	lock := timerLock(t)
+	lock.Race = races.SlowRenewal.Name
+	c := concludeLock(t, lock)
+	require.Contains(t, adviceOf(c), countFromTheSend)
+	c.Promises, c.selected = only(judge.OwnerOnly), true
+	require.Empty(t, c.timerAdvice())
 }
 
 // make replay prints only the story.

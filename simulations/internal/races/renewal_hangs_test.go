@@ -86,21 +86,18 @@ func playWithWatchdog(t *testing.T, name string, subject locks.Subject) verdict.
 	return races.NewSimulation(subject, races.Traits{Renews: []string{"TryLock"}, Notifies: true}).Play(t, race)
 }
 
-// All of these pass partition, where the renewal fails before the lease expires.
+// All of these pass partition, where the renewal fails before the lease expires. They all count from a renewal's reply.
 func TestHolderMustBeToldWhileARenewalHangs(t *testing.T) {
-	for design, want := range map[string]verdict.Verdict{
-		"a timer in the same select": verdict.Broken,
-		"a deadline for the renewal": verdict.Broken,
-		"a separate timer":           verdict.Holds,
-		"a minimum TTL":              verdict.NotOffered,
+	for design, want := range map[string]struct{ hangs, slow verdict.Verdict }{
+		"a timer in the same select": {verdict.Broken, verdict.Broken},
+		"a deadline for the renewal": {verdict.Broken, verdict.Broken},
+		"a separate timer":           {verdict.Holds, verdict.Broken},
+		"a minimum TTL":              {verdict.NotOffered, verdict.NotOffered},
 	} {
 		t.Run(design, func(t *testing.T) {
 			playWithWatchdog(t, "partition", keeperWith(design)).Require(t, verdict.Holds, judge.Told)
-			playWithWatchdog(t, "renewal-hangs", keeperWith(design)).Require(t, want, judge.Told)
-			if want == verdict.Holds { // every design counts from the reply
-				want = verdict.Broken
-			}
-			playWithWatchdog(t, "slow-renewal", keeperWith(design)).Require(t, want, judge.Told)
+			playWithWatchdog(t, "renewal-hangs", keeperWith(design)).Require(t, want.hangs, judge.Told)
+			playWithWatchdog(t, "slow-renewal", keeperWith(design)).Require(t, want.slow, judge.Told)
 		})
 	}
 }

@@ -11,7 +11,8 @@ import (
 // spare, which keeps a busy machine from causing a false alarm.
 //
 // The race misses a watchdog that counts from the reply if its safety margin covers the delay, which is a fifth of the
-// lease. It also misses one that renews so late, such as at two thirds of the TTL, that its timer fires before the reply.
+// lease. It also misses one whose timer fires before the first renewal has finished, because it renews as late as two thirds
+// of the TTL or needs several round trips.
 var SlowRenewal = Race{
 	Scenario: world.Scenario{
 		Name:   "slow-renewal",
