@@ -102,23 +102,28 @@ func TestSequencesInRealTime(t *testing.T) {
 	}
 }
 
-// The simulated read timeout scales to half of a constant lease, which would end the renewal in time and hide the bug.
+// The simulated read timeout scales to half of a constant lease, which would end the renewal in time and hide the bug. The
+// delay of slow-renewal must also follow the lease that the program really gets.
 func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
 	testlevel.Long(t)
 	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+	hangs, slow := races.RenewalHangs.Name, races.SlowRenewal.Name
 	for name, test := range map[string]struct {
-		settings, bug string
-		want          verdict.Verdict
+		race, settings, bug string
+		want                verdict.Verdict
 	}{
-		"a timer":               {"LEASE=2s", "", verdict.Holds},
-		"a short timeout":       {"LEASE=2s READ_TIMEOUT=200ms", "waits for the reply", verdict.Holds},
-		"a long timeout":        {"LEASE=2s READ_TIMEOUT=3s", "waits for the reply", verdict.Broken},
-		"the client's defaults": {"LEASE=3s", "waits for the reply", verdict.Broken},
+		"a timer":               {hangs, "LEASE=2s", "", verdict.Holds},
+		"a short timeout":       {hangs, "LEASE=2s READ_TIMEOUT=200ms", "waits for the reply", verdict.Holds},
+		"a long timeout":        {hangs, "LEASE=2s READ_TIMEOUT=3s", "waits for the reply", verdict.Broken},
+		"the client's defaults": {hangs, "LEASE=3s", "waits for the reply", verdict.Broken},
+
+		"a timer from the send":      {slow, "LEASE=2s", "", verdict.Holds},
+		"a timer from the reply":     {slow, "LEASE=2s", "counts from the reply", verdict.Broken},
+		"a timeout before the reply": {slow, "LEASE=2s READ_TIMEOUT=200ms", "", verdict.Holds},
 	} {
 		t.Run(name, func(t *testing.T) {
-			setVariables(t, "OFFERS=lost "+test.settings)
-			lock := programWith(t, renewingPrefix+test.bug)
-			lock.Race = races.RenewalHangs.Name
+			lock := renewingProgram(t, "OFFERS=lost "+test.settings, test.bug)
+			lock.Race = test.race
 			c := concludeLock(t, lock)
 			require.Contains(t, c.Lease, "whatever the TTL")
 			found, played := c.race(lock.Race)

@@ -11,7 +11,6 @@ import (
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
-	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
 )
 
@@ -80,28 +79,5 @@ func TestReplayOfSlowRenewalMentionsTheSlowReplies(t *testing.T) {
 		found := concludeLock(t, lock).Last()
 		require.Equal(t, want, found.Verdict, found.Story)
 		require.Equal(t, found.hasVerdict(), strings.Contains(found.Story, slowReplies), found.Story)
-	}
-}
-
-// The delay must follow the lease that the program really gets.
-func TestSlowRenewalOfAProgram(t *testing.T) {
-	testlevel.Long(t)
-	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
-	for name, test := range map[string]struct {
-		settings, bug string
-		want          verdict.Verdict
-	}{
-		"a constant lease":           {"LEASE=2s", "counts from the reply", verdict.Broken},
-		"a constant lease, no bug":   {"LEASE=2s", "", verdict.Holds},
-		"a timeout before the reply": {"READ_TIMEOUT=200ms", "", verdict.Holds},
-	} {
-		t.Run(name, func(t *testing.T) {
-			lock := renewingProgram(t, "OFFERS=lost "+test.settings, test.bug)
-			lock.Race = races.SlowRenewal.Name
-			c := concludeLock(t, lock)
-			found, played := c.race(lock.Race)
-			require.True(t, played, c.Last().Reason)
-			found.Run.Require(t, test.want, judge.Told)
-		})
 	}
 }
