@@ -133,14 +133,6 @@ func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
 	}
 }
 
-// setVariables puts settings such as "LEASE=2s OFFERS=lost" into the environment.
-func setVariables(t *testing.T, settings string) {
-	for setting := range strings.FieldsSeq(settings) {
-		variable, value, _ := strings.Cut(setting, "=")
-		t.Setenv(variable, value)
-	}
-}
-
 // durationFrom returns 0 if the variable is not set.
 func durationFrom(variable string) time.Duration {
 	d, _ := time.ParseDuration(os.Getenv(variable))
