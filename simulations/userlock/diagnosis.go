@@ -165,10 +165,15 @@ func (f Finding) acceptsFailedTry() bool {
 	return f.Race == races.FailedTry.Name && f.conflict().Conflict.Kind == trace.NeverAcquired && f.hasEvent(trace.Lost)
 }
 
-// missesLossDuringRenewal reports whether the holder in renewal-hangs or slow-renewal has sent a renewal that hangs, and was
-// not told of its loss.
+// hasSlowReplies reports whether the race slows the network down before a renewal hangs.
+func (f Finding) hasSlowReplies() bool {
+	return f.Race == races.SlowRenewal.Name || f.Race == races.SlowAcquisition.Name
+}
+
+// missesLossDuringRenewal reports whether the holder in renewal-hangs, or in one of its slow variants, has sent a renewal that
+// hangs, and was not told of its loss.
 func (f Finding) missesLossDuringRenewal() bool {
-	hangs := f.Race == races.RenewalHangs.Name || f.Race == races.SlowRenewal.Name
+	hangs := f.Race == races.RenewalHangs.Name || f.hasSlowReplies()
 	return hangs && f.Invariant == judge.Told && f.hasEvent(trace.Lost) && !f.hasEvent(trace.Told)
 }
 

@@ -63,14 +63,19 @@ func (f Finding) Remark() string {
 		"It must release the lock anyway instead of returning early with that context's error.")
 }
 
-// introduceSlowNetwork returns the text above the timeline of slow-renewal, because a slow network has no events of its
-// own. It returns "" for other runs, and if the race has ended before it slowed the network down.
+// introduceSlowNetwork returns the text above the timeline of a race with slow replies, because a slow network has no events
+// of its own. It returns "" for other runs, and if the race has ended before the slow network could matter.
 func (f Finding) introduceSlowNetwork() string {
-	if f.Race != races.SlowRenewal.Name || !f.hasEvent(trace.CutOff) {
+	if !f.hasSlowReplies() || !f.hasEvent(trace.CutOff) && !f.hasEvent(trace.LeaseEnded) {
 		return ""
 	}
-	text := i18n.Text("Once A holds the lock, each request and each reply takes about a fifth of a lease. " +
+	text := i18n.Text("After A has held the lock for three quarters of a lease, each request and each reply takes about a sixth of a lease. " +
 		"The timeline shows a renewal when Redis executes it, and the reply arrives later. " +
 		"A renewal that is already on its way when A is cut off still succeeds.")
+	if f.Race == races.SlowAcquisition.Name {
+		text = i18n.Text("A's network is slow: each request and each reply takes about a sixth of a lease. " +
+			"The lease starts when Redis executes the acquisition, but A starts working only when the reply arrives. " +
+			"A renewal that is already on its way when A is cut off still succeeds.")
+	}
 	return drawing.Fill(markdown.Width-4, text) + "\n"
 }

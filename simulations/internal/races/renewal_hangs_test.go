@@ -80,13 +80,15 @@ func (k *keeper) Unlock(ctx context.Context) error {
 	return k.Locker.Unlock(ctx)
 }
 
+var watchdogTraits = races.Traits{Renews: []string{"TryLock"}, Notifies: true}
+
 func playWithWatchdog(t *testing.T, name string, subject locks.Subject) verdict.Report {
 	race, err := races.Find(name)
 	require.NoError(t, err)
-	return races.NewSimulation(subject, races.Traits{Renews: []string{"TryLock"}, Notifies: true}).Play(t, race)
+	return races.NewSimulation(subject, watchdogTraits).Play(t, race)
 }
 
-// All of these pass partition, where the renewal fails before the lease expires. They all count from a renewal's reply.
+// All of these pass partition, where the renewal fails before the lease expires. They all count from the reply.
 func TestHolderMustBeToldWhileARenewalHangs(t *testing.T) {
 	for design, want := range map[string]struct{ hangs, slow verdict.Verdict }{
 		"a timer in the same select": {verdict.Broken, verdict.Broken},
@@ -98,14 +100,19 @@ func TestHolderMustBeToldWhileARenewalHangs(t *testing.T) {
 			playWithWatchdog(t, "partition", keeperWith(design)).Require(t, verdict.Holds, judge.Told)
 			playWithWatchdog(t, "renewal-hangs", keeperWith(design)).Require(t, want.hangs, judge.Told)
 			playWithWatchdog(t, "slow-renewal", keeperWith(design)).Require(t, want.slow, judge.Told)
+			playWithWatchdog(t, "slow-acquisition", keeperWith(design)).Require(t, want.slow, judge.Told)
 		})
 	}
 }
 
 func TestOurWatchdogsTellTheHolderInTime(t *testing.T) {
 	for _, subject := range beyond.Columns()[4:7] { // stage 5, fenced and quorum
-		for _, race := range []string{"renewal-hangs", "slow-renewal"} {
-			playWithWatchdog(t, race, subject).Require(t, verdict.Holds, judge.Told)
+		for _, race := range []string{"renewal-hangs", "slow-renewal", "slow-acquisition"} {
+			want := verdict.Holds
+			if subject.Nodes > 1 && race == "slow-acquisition" { // quorum doesn't wait that long for a node
+				want = verdict.NotOffered
+			}
+			playWithWatchdog(t, race, subject).Require(t, want, judge.Told)
 		}
 	}
 }

@@ -70,22 +70,53 @@ func (r run) acquire(a *world.Actor) {
 	r.MustOwn(a)
 }
 
-// acquireShortLease acquires a lease that a lost request can outlast, or skips the race. It returns the TTL that it asked for.
+// shortLease returns the TTL for a lease that a lost request can outlast, or skips the race.
 //
 // A program has its own client, which may never time out. So its request hangs for at least a whole lease, even a constant
 // one. A lock in Go keeps the simulated read timeout, because a context's deadline ends go-redis's retries, so a longer hang
 // could be a false alarm. Such a lock skips the race if its lease is constant.
-func (r run) acquireShortLease(a *world.Actor) time.Duration {
-	lease := max(3*time.Second, r.ShortestTTL)
+func (r run) shortLease() time.Duration {
 	if r.Program {
 		r.FailLate()
 	} else if r.Constant {
 		r.Skip(i18n.Text("the lease does not depend on the TTL"))
 	}
+	return max(3*time.Second, r.ShortestTTL)
+}
+
+// refusesShortTTL is the reason to skip a race if the lock doesn't accept shortLease.
+var refusesShortTTL = i18n.Mark("the lock refuses a short TTL with an error")
+
+// acquireShortLease acquires the lock with shortLease, or skips the race. It returns the TTL that it asked for.
+func (r run) acquireShortLease(a *world.Actor) time.Duration {
+	lease := r.shortLease()
 	if !r.attempt(a, lease) {
-		r.Skip(i18n.Text("the lock refuses a short TTL with an error"))
+		r.Skip(i18n.Lookup(refusesShortTTL))
 	}
 	return lease
+}
+
+// granted returns how long the lock's lease lasts on the race's clock, which is scaled so that a constant lease lasts one TTL.
+func (r run) granted(lease time.Duration) time.Duration {
+	if r.Constant {
+		return ttl
+	}
+	return lease
+}
+
+// slowDown delays each request and each reply by a sixth of the lease. That is more than the advised margin of a tenth, but
+// it lets a renewal at half the TTL return before a timer with that margin fires. A watchdog that counts from the send has
+// the request's delay to spare, which keeps a busy machine from causing a false alarm.
+func (r run) slowDown(a *world.Actor, lease time.Duration) {
+	const tieBreak = time.Microsecond // a request that arrives together with the expiry would overtake a punctual timer
+	a.SlowDown(r.granted(lease)/6 - tieBreak)
+}
+
+// hangUntilTakeover lets the holder's requests hang until its lease has expired. The rival then tries to acquire the lock.
+func (r run) hangUntilTakeover(holder, rival *world.Actor, lease time.Duration) {
+	holder.Partition()
+	r.LetLeaseEnd()
+	rival.TryLock(lease)
 }
 
 // unlock calls Unlock, and lets it return.
