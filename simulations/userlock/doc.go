@@ -74,10 +74,19 @@
 //     the renewal fails after the simulated read timeout, so the race is skipped for a constant lease and can miss the bug
 //     if the lock lengthens the lease. To get this check, let the lease follow the TTL. The simulated client doesn't set
 //     ContextTimeoutEnabled, so a deadline on the renewal does not replace a timer.
-//   - The race slow-renewal catches a watchdog that counts its lease from a renewal's reply. It has the limits of
-//     renewal-hangs. Its replies take a fifth of the lease, so it also misses a watchdog whose safety margin is at least that
-//     long. It misses one whose timer fires before the first renewal has finished, too. That happens if it renews as late as
-//     two thirds of the TTL, or needs several round trips for a renewal.
+//   - The races slow-renewal and slow-acquisition catch a watchdog that counts its lease from the reply to a renewal or to
+//     the acquisition. They have the limits of renewal-hangs. Each request and each reply takes a sixth of the lease, so they
+//     also miss a watchdog whose safety margin is at least that long, and a lock or a client that gives up before the reply
+//     arrives. If it gives up on the acquisition, the result lists slow-acquisition as not run.
+//   - The race slow-renewal misses a watchdog whose timer fires before the first slow renewal has finished. That happens if
+//     its renewal period and its margin add up to two thirds of the lease or more, so with the advised margin of 10 percent,
+//     it misses periods from 57 percent on. It can also happen if every renewal needs several round trips.
+//   - The race slow-acquisition misses a watchdog that sends its first renewal as soon as the acquisition returns (within
+//     about 100 ms), because that renewal still succeeds.
+//   - The judge asks a program about a loss only 50 times per lease. A watchdog that counts from the send but leaves no margin
+//     can therefore be BROKEN, because the judge learns of the loss too late.
+//   - After a lost reply, a waiter has only half a second to recognize its own key. A lock that polls less often breaks
+//     bounded-wait anyway, but the judge also calls it "locked out by its own key", although its next attempt would succeed.
 //   - A late renewal never gets its reply in the simulation, so the judge can miss an old watchdog that reacts to that
 //     reply by stopping a later acquisition's. A watchdog may only stop itself.
 //   - With LOCK=, jitter from crypto/rand may keep a lock from being judged, so use math/rand.
