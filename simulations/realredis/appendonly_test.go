@@ -62,12 +62,9 @@ func (s *snapshotServer) turnOnAOF(t *testing.T) (isReady func() bool) {
 	for _, command := range commands {
 		require.NoError(t, s.run(t, command).Err(), command)
 	}
-	const field = "`aof_\\w+`"
-	zero := documented(t, field+" \\S+ "+field+" \\S+ (\\d+)")
-	want := []string{
-		documented(t, "`(aof_\\w+)` \\S+ "+field) + ":" + zero,
-		documented(t, field+" \\S+ `(aof_\\w+)`") + ":" + zero,
-		documented(t, "`(aof_\\w+)` \\S+ `ok`") + ":ok",
+	var want []string
+	for _, field := range []string{"aof_enabled", "aof_rewrite_in_progress", "aof_rewrite_scheduled", "aof_last_bgrewrite_status"} {
+		want = append(want, documented(t, "`("+field+":\\w+)`"))
 	}
 	return func() bool {
 		info, _ := s.run(t, commands[len(commands)-1]).Text()

@@ -22,12 +22,12 @@ func documentedMinReplicas(t *testing.T) []string {
 	return strings.Fields("--" + documented(t, "`(min-replicas-to-write \\d+)`"))
 }
 
-// awaitInfo waits until the server's INFO contains all the parts.
+// awaitInfo waits until the server's INFO contains all the parts. After a long pause, Sentinel does nothing for 30 seconds.
 func awaitInfo(t *testing.T, server *realredis.Server, parts ...string) {
 	t.Helper()
 	client := autoClose(t, server.Client())
 	matches := func() bool { return containsAll(client.Info(t.Context()).Val(), parts...) }
-	require.Eventually(t, matches, limit, 10*tick, "INFO lacks one of %q", parts)
+	require.Eventually(t, matches, time.Minute, 10*tick, "INFO lacks one of %q", parts)
 }
 
 // crashPrimary kills the primary. It returns the new one when all Sentinels and the other replicas have switched to it.
@@ -74,24 +74,28 @@ func TestDocumentedOldPrimaryAdmitsOnlyAnUnprotectedDirectClient(t *testing.T) {
 			require.NoError(t, holder.Lock(within(t, limit), time.Hour))
 			require.Eventually(t, func() bool { return viaSentinel.Ping(ctx).Err() == nil }, limit, tick)
 
+			for _, sentinel := range s.Sentinels { // now and then, they demote the old primary within a second
+				sentinel.Pause()
+			}
 			s.Primary.Restart()
 			restarted := time.Now()
-			awaitInfo(t, s.Primary, "\nloading:0")
-			direct := autoClose(t, s.Primary.Client())
-			require.False(t, contract.Takes(t, fenced.New(viaSentinel, "order"), time.Hour))
-			second := fenced.New(direct, "order")
+			awaitInfo(t, s.Primary, "\nloading:0", "role:master")
+			second := fenced.New(autoClose(t, s.Primary.Client()), "order")
 			acquired, err := second.TryLock(ctx, time.Hour)
-			require.Contains(t, direct.Info(ctx).Val(), "role:master")
 			require.Equal(t, !protected, acquired, "whether the lock has a second holder")
 			if protected {
 				require.ErrorContains(t, err, "NOREPLICAS")
 			} else {
 				require.Equal(t, holder.FencingToken(), second.FencingToken())
 				require.NoError(t, second.Unlock(ctx))
-				awaitInfo(t, s.Primary, "role:slave")
-				t.Logf("the old primary became a replica after %.1f s", time.Since(restarted).Seconds())
-				require.Greater(t, time.Since(restarted), 5*time.Second) // a busy machine allows no upper limit
 			}
+			for _, sentinel := range s.Sentinels {
+				sentinel.Continue()
+			}
+
+			require.False(t, contract.Takes(t, fenced.New(viaSentinel, "order"), time.Hour))
+			awaitInfo(t, s.Primary, "role:slave")
+			t.Logf("the old primary became a replica after %.1f s", time.Since(restarted).Seconds())
 			require.NoError(t, holder.Unlock(ctx), "the holder notices nothing")
 		})
 	}

@@ -79,15 +79,25 @@ const masterName = "m"
 // StartSentinel starts all five servers, and returns when the sentinels know each other and the replica.
 func StartSentinel(t *testing.T) *Sentinel {
 	t.Helper()
-	s := &Sentinel{t: t, Primary: Start(t)}
-	s.Replica = startReplica(t, s.Primary)
+	s, replicas := startSentinelWith(t, 1)
+	s.Replica = replicas[0]
+	return s
+}
+
+// startSentinelWith starts n replicas, and passes args to them and to the primary. It doesn't set the field Replica.
+func startSentinelWith(t *testing.T, n int, args ...string) (s *Sentinel, replicas []*Server) {
+	t.Helper()
+	s = &Sentinel{t: t, Primary: Start(t, args...)}
+	for range n {
+		replicas = append(replicas, startReplica(t, s.Primary, args...))
+	}
 	for range 3 {
 		s.Sentinels = append(s.Sentinels, startSentinel(t, s.Primary))
 	}
 	for _, sentinel := range s.Sentinels {
-		sentinel.await(info("sentinel"), "status=ok,address="+s.Primary.Addr()+",slaves=1,sentinels=3")
+		sentinel.await(info("sentinel"), fmt.Sprintf("status=ok,address=%s,slaves=%d,sentinels=3", s.Primary.Addr(), n))
 	}
-	return s
+	return s, replicas
 }
 
 // startSentinel also writes the configuration file, which a sentinel needs to save its state.
