@@ -81,8 +81,9 @@
 //   - The race slow-renewal misses a watchdog whose timer fires before the first slow renewal has finished. That happens if
 //     its renewal period and its margin add up to two thirds of the lease or more, so with the advised margin of 10 percent,
 //     it misses periods from 57 percent on. It can also happen if every renewal needs several round trips.
-//   - The race slow-acquisition misses a watchdog that sends its first renewal as soon as the acquisition returns (within
-//     about 100 ms), because that renewal still succeeds.
+//   - The race slow-acquisition misses a watchdog that renews as soon as the acquisition returns, or up to about 100 ms later,
+//     because that renewal can still succeed. That includes a watchdog that counts its period from the send, if the period
+//     is no longer than the acquisition, which takes a third of the lease for each round trip.
 //   - The judge asks a program about a loss only 50 times per lease. A watchdog that counts from the send but leaves no margin
 //     can therefore be BROKEN, because the judge learns of the loss too late.
 //   - After a lost reply, a waiter has only half a second to recognize its own key. A lock that polls less often breaks

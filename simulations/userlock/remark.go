@@ -69,13 +69,14 @@ func (f Finding) introduceSlowNetwork() string {
 	if !f.hasSlowReplies() || !f.hasEvent(trace.CutOff) && !f.hasEvent(trace.LeaseEnded) {
 		return ""
 	}
-	text := i18n.Text("After A has held the lock for three quarters of a lease, each request and each reply takes about a sixth of a lease. " +
-		"The timeline shows a renewal when Redis executes it, and the reply arrives later. " +
-		"A renewal that is already on its way when A is cut off still succeeds.")
+	var text string
 	if f.Race == races.SlowAcquisition.Name {
 		text = i18n.Text("A's network is slow: each request and each reply takes about a sixth of a lease. " +
-			"The lease starts when Redis executes the acquisition, but A starts working only when the reply arrives. " +
-			"A renewal that is already on its way when A is cut off still succeeds.")
+			"The timeline shows the acquisition when Redis executes it and starts the lease. A starts working only when the reply arrives.")
+	} else {
+		text = i18n.Text("After A has held the lock for three quarters of a lease, each request and each reply takes about a sixth of a lease. " +
+			"The timeline shows a renewal when Redis executes it, and the reply arrives later.")
 	}
+	text = i18n.Sprintf("%s If a renewal is already on its way when A is cut off, it still succeeds.", text)
 	return drawing.Fill(markdown.Width-4, text) + "\n"
 }

@@ -38,7 +38,8 @@ type renewingLock struct {
 
 // runRenewingProgram reads a constant lease from LEASE and a timeout without retries from READ_TIMEOUT, if they are set.
 // INTERVAL fixes the time between renewals. A TTL under MIN_LEASE is raised, and one under REFUSE_UNDER is refused.
-// With LOADS_SCRIPT, the first renewal loads its script, as in redis-py.
+// With LOADS_SCRIPT, the first renewal loads its script, as in redis-py. ADVISED_MARGIN lowers the margin from a fifth
+// of the lease, which would cover a slow reply, to a tenth.
 func runRenewingProgram(bug string) {
 	options, err := redis.ParseURL(os.Getenv("REDIS_URL"))
 	if err != nil {
@@ -164,13 +165,17 @@ func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time
 	}
 }
 
-// recordLease notes a lease whose reply has just arrived. A lock that counts from that reply leaves the advised margin.
+// recordLease notes a lease whose reply has just arrived.
 func (l *renewingLock) recordLease(sent time.Time, ttl time.Duration, fromReply bool) {
-	validUntil := sent.Add(ttl * 8 / 10)
-	if fromReply {
-		validUntil = time.Now().Add(ttl * 9 / 10)
+	margin := ttl / 5
+	if os.Getenv("ADVISED_MARGIN") != "" {
+		margin = ttl / 10
 	}
-	l.validUntil.Store(validUntil.UnixMilli())
+	start := sent
+	if fromReply {
+		start = time.Now()
+	}
+	l.validUntil.Store(start.Add(ttl - margin).UnixMilli())
 }
 
 func (l *renewingLock) run(ctx context.Context, text string, args ...any) *redis.Cmd {

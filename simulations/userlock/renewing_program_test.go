@@ -30,6 +30,9 @@ func TestSequencesInRealTime(t *testing.T) {
 		if notifies {
 			lock.Program = "OFFERS=lost " + lock.Program
 		}
+		if (Finding{Race: name}).hasSlowReplies() {
+			lock.Program = "ADVISED_MARGIN=1 " + lock.Program
+		}
 		s := &session{request: request{Lock: lock}, t: t}
 		s.useKind()
 		defer s.kind.(*program).processes.Close()
@@ -113,12 +116,12 @@ func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
 		"a long timeout":        {hangs, "LEASE=2s READ_TIMEOUT=3s", "waits for the reply", verdict.Broken},
 		"the client's defaults": {hangs, "LEASE=3s", "waits for the reply", verdict.Broken},
 
-		"a timer from the send":      {slow, "LEASE=2s", "", verdict.Holds},
-		"a timer from the reply":     {slow, "LEASE=2s", "counts from the reply", verdict.Broken},
+		"a timer from the send":      {slow, "LEASE=2s ADVISED_MARGIN=1", "", verdict.Holds},
+		"a timer from the reply":     {slow, "LEASE=2s ADVISED_MARGIN=1", "counts from the reply", verdict.Broken},
 		"a timeout before the reply": {slow, "LEASE=2s READ_TIMEOUT=200ms", "", verdict.Holds},
 
-		"a first timer from the send":  {first, "LEASE=2s", "", verdict.Holds},
-		"a first timer from the reply": {first, "LEASE=2s", "starts its first timer at the reply", verdict.Broken},
+		"a first timer from the send":  {first, "LEASE=2s ADVISED_MARGIN=1", "", verdict.Holds},
+		"a first timer from the reply": {first, "LEASE=2s ADVISED_MARGIN=1", "starts its first timer at the reply", verdict.Broken},
 	} {
 		t.Run(name, func(t *testing.T) {
 			lock := renewingProgram(t, "OFFERS=lost "+test.settings, test.bug)
@@ -139,7 +142,7 @@ func TestSlowRenewalOfAProgramThatLoadsItsScript(t *testing.T) {
 	for _, interval := range []string{"300ms", "1s", "1400ms"} { // of a lease of 3s
 		for bug, want := range map[string]verdict.Verdict{"": verdict.Holds, "counts from the reply": verdict.Broken} {
 			t.Run(interval+" "+bug, func(t *testing.T) {
-				lock := renewingProgram(t, "OFFERS=lost LOADS_SCRIPT=1 INTERVAL="+interval, bug)
+				lock := renewingProgram(t, "OFFERS=lost ADVISED_MARGIN=1 LOADS_SCRIPT=1 INTERVAL="+interval, bug)
 				lock.Race = races.SlowRenewal.Name
 				concludeLock(t, lock).Last().Run.Require(t, want, judge.Told)
 			})

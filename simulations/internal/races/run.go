@@ -105,10 +105,12 @@ func (r run) granted(lease time.Duration) time.Duration {
 }
 
 // slowDown delays each request and each reply by a sixth of the lease. That is more than the advised margin of a tenth, but
-// it lets a renewal at half the TTL return before a timer with that margin fires. A watchdog that counts from the send has
-// the request's delay to spare, which keeps a busy machine from causing a false alarm.
+// it lets a renewal at half the TTL return before a timer with that margin fires. After a slow request has succeeded, a
+// watchdog that counts from the send has that delay to spare, which keeps a busy machine from causing a false alarm.
 func (r run) slowDown(a *world.Actor, lease time.Duration) {
-	const tieBreak = time.Microsecond // a request that arrives together with the expiry would overtake a punctual timer
+	// Without this, a renewal could reach Redis just as the lease expires, and the judge would see the expiry before a timer
+	// without a margin has fired.
+	const tieBreak = time.Microsecond
 	a.SlowDown(r.granted(lease)/6 - tieBreak)
 }
 
