@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/appcheck"
 	"redislocklab/simulations/internal/golden"
@@ -48,9 +47,7 @@ func TestCountsOfOne(t *testing.T) {
 	for _, language := range []string{"en", "zh"} {
 		i18n.Use(language)
 		text := messagesWithOne()
-		for line := range strings.SplitSeq(text, "\n") {
-			require.LessOrEqual(t, drawing.Width(line), logColumns, line)
-		}
+		requireFits(t, logColumns, text)
 		golden.Require(t, "one."+language, text)
 	}
 }

@@ -225,16 +225,6 @@ func (r *reporter) fail(t *testing.T, f userlock.Finding) {
 	t.Error(verdictLine + "\n\n" + text + i18n.Text("Again: ") + command(t.Name()))
 }
 
-// summary explains the verdict in the same words as make judge.
-func summary(c userlock.Conclusion) (text string) {
-	for _, list := range append(c.Scope(), userlock.SentenceList{Heading: i18n.Text("Advice:"), Sentences: c.Guidance}) {
-		if len(list.Sentences) > 0 {
-			text += "\n" + list.Heading + "\n- " + strings.Join(list.Sentences, "\n- ")
-		}
-	}
-	return text
-}
-
 // describe formats the result of an exploration. It includes the number of
 // schedules if all of them were tried and could be counted.
 func describe(f userlock.Finding) string {

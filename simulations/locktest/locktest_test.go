@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 
 	"redislocklab/simulations/explorer"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
@@ -48,7 +50,13 @@ func TestInAnotherModule(t *testing.T) {
 	require.Equal(t, 1, strings.Count(again, "Again: "), again)
 	plain := run("test", "./plain")
 	require.Equal(t, 1, strings.Count(plain, "Again: "), "only the worst violation has a run:\n%s", plain)
-	require.NotContains(t, run("test", "-v", "./mutex"), "BROKEN")
+	mutex := run("test", "-v", "./mutex")
+	require.NotContains(t, mutex, "BROKEN")
+	for _, output := range []string{plain, mutex} {
+		lists := regexp.MustCompile(`(?m)^ {8}(Tested|Advice):(\n {8}.*)+`).FindString(output)
+		require.Contains(t, lists, "make stage", output)
+		requireFits(t, markdown.Width, lists)
+	}
 }
 
 func TestDataRaceIsShown(t *testing.T) {
