@@ -17,7 +17,6 @@ import (
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/sourcecode"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -152,7 +151,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 		}
 	}
 	if c.Verdict == verdict.NotJudged {
-		t.Error(i18n.Sprintf("not judged: %s", c.Reason) + summary(c))
+		t.Error(notJudged(c.Reason) + summary(c))
 		return
 	}
 	text := c.Verdict.Word()
@@ -200,7 +199,7 @@ func (r *reporter) race(t *testing.T, race userlock.Finding) {
 	case race.Verdict == verdict.NotJudged && race.Reason == r.Reason: // the parent test prints this reason
 		t.SkipNow()
 	case race.Verdict == verdict.NotJudged:
-		t.Skip(i18n.Sprintf("not judged: %s", race.Reason))
+		t.Skip(notJudged(race.Reason))
 	case !r.Counts(race):
 		t.Skip(i18n.Text("the lock does not promise to pass this race"))
 	case race.Verdict == verdict.Broken:
@@ -219,7 +218,7 @@ func (r *reporter) fail(t *testing.T, f userlock.Finding) {
 	}
 	text := strings.TrimPrefix(f.Story, "\n") + "\n"
 	if remark := f.Remark(); remark != "" {
-		text += markdown.Wrap(remark) + "\n"
+		text += fill(subtestColumns, remark) + "\n\n"
 	}
 	verdictLine := i18n.Sprintf("BROKEN: %s", f.Invariant) + " (" + f.Consequence().Word() + ")"
 	t.Error(verdictLine + "\n\n" + text + i18n.Text("Again: ") + command(t.Name()))

@@ -1,12 +1,20 @@
 package locktest
 
 import (
-	"regexp"
 	"strings"
 
+	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/inlinecode"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
+)
+
+// These widths remain of a terminal after go test's indentation of a subtest's
+// output, and after a typical position at the start of a message.
+const (
+	subtestColumns   = logColumns - 4
+	firstLineColumns = markdown.Width - len("    lock_test.go:10: ")
 )
 
 // summary explains the verdict in the same words as make judge.
@@ -23,17 +31,25 @@ func summary(c userlock.Conclusion) (text string) {
 	return text
 }
 
-var inlineCode = regexp.MustCompile("`[^`]+`")
-
-// listItem wraps a sentence in Markdown for go test's log, which is narrower
-// than markdown.Render's output. Inline code stays on one line, so that a
-// command can be copied. A code block below the sentence keeps its lines.
+// listItem formats a sentence as a list item that fits go test's log. A code
+// block below the sentence keeps its lines.
 func listItem(item string) string {
-	const noBreakSpace = "\x1f" // wrap would break a line at U+00A0
-	sentence, block, _ := strings.Cut(item, "\n")
-	sentence = inlineCode.ReplaceAllStringFunc(sentence, func(code string) string {
-		return strings.ReplaceAll(strings.Trim(code, "`"), " ", noBreakSpace)
-	})
-	lines := strings.ReplaceAll(wrap("- "+sentence), noBreakSpace, " ")
-	return strings.TrimSuffix(lines+"\n"+markdown.Render(block, false), "\n")
+	const fence = "\n\n```"
+	sentence, block, hasBlock := strings.Cut(item, fence)
+	text := fill(logColumns, "- "+sentence)
+	if hasBlock {
+		text += strings.TrimSuffix(markdown.Render(fence+block, false), "\n")
+	}
+	return text
+}
+
+// notJudged returns the message for a lock or a race without a verdict.
+func notJudged(reason string) string {
+	return fill(firstLineColumns, i18n.Sprintf("not judged: %s", reason))
+}
+
+// fill wraps a paragraph. A command in backticks stays on one line.
+func fill(columns int, paragraph string) string {
+	lines := drawing.Fill(columns, inlinecode.Protect(paragraph))
+	return inlinecode.Restore(strings.TrimSuffix(lines, "\n"))
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
@@ -22,25 +23,30 @@ func requireFits(t *testing.T, columns int, text string) {
 
 func TestSummaryFitsTheLog(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
-	long := []string{strings.Repeat("a word ", 30), strings.Repeat("文字，", 30)}
-	c := userlock.Conclusion{Verdict: verdict.Holds, Tested: long, NotTested: long, Assumptions: long}
+	c := userlock.Conclusion{
+		Verdict:     verdict.Holds,
+		Tested:      []string{"A short sentence.", strings.Repeat("a word ", 20)},
+		NotTested:   []string{"A reason with two lines:\nlock.(*Lock).watch(*a) and lock.New[int](0x1)."},
+		Assumptions: []string{strings.Repeat("文字，", 20)},
+	}
 	for _, language := range []string{"en", "zh"} {
 		i18n.Use(language)
 		text := summary(c)
 		requireFits(t, logColumns, text)
-		require.Equal(t, 90, strings.Count(text, "word"), text)
-		require.Equal(t, 90, strings.Count(text, "字"), text)
-		require.Contains(t, text, "make stage5")
+		golden.Require(t, "summary."+language, text+"\n")
 	}
 }
 
-func TestListItemKeepsACommandOnOneLine(t *testing.T) {
+// The command moves across the end of the line.
+func TestACommandStaysOnOneLine(t *testing.T) {
 	const command = "make stage4 SHOW=more"
-	for length := range 2 * logColumns { // moves the command across the end of the line
+	for length := range 2 * logColumns {
 		for _, before := range []string{strings.Repeat("a ", length), strings.Repeat("字", length)} {
-			item := listItem(before + "`" + command + "`")
-			requireFits(t, logColumns, item)
-			require.True(t, strings.HasSuffix(item, command), item)
+			sentence := before + "`" + command + "`"
+			for columns, text := range map[int]string{logColumns: listItem(sentence), firstLineColumns: notJudged(sentence)} {
+				requireFits(t, columns, text)
+				require.True(t, strings.HasSuffix(text, command), text)
+			}
 		}
 	}
 }

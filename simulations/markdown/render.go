@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/drawing"
+	"redislocklab/simulations/internal/inlinecode"
 )
 
 // Width is the number of columns of the screen that everything fits into.
@@ -19,7 +20,6 @@ const Width = 80
 var (
 	link         = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
 	emphasis     = regexp.MustCompile(`\*{1,2}([^*\s][^*]*)\*{1,2}`)
-	inlineCode   = regexp.MustCompile("`[^`]+`")
 	languageLink = regexp.MustCompile(`^\[(English|中文)\]\(.*\)$`) // to the same page in another language
 	comment      = regexp.MustCompile(`^<!--.*-->$`)
 	numberedItem = regexp.MustCompile(`^\d\. `)
@@ -72,19 +72,14 @@ func Render(markdown string, c Colours) string {
 		out.WriteString(line + "\n")
 	}
 	flush()
-	return strings.ReplaceAll(emptyLines.ReplaceAllString(out.String(), "\n\n"), noBreakSpace, " ")
+	return inlinecode.Restore(emptyLines.ReplaceAllString(out.String(), "\n\n"))
 }
 
 // plainText removes links, emphasis and code marks from a line.
 func plainText(line string) string {
-	line = inlineCode.ReplaceAllStringFunc(line, func(code string) string {
-		return strings.ReplaceAll(strings.Trim(code, "`"), " ", noBreakSpace)
-	})
+	line = inlinecode.Protect(line)
 	return emphasis.ReplaceAllString(link.ReplaceAllString(line, "$1"), "$1")
 }
-
-// noBreakSpace stands for the spaces in inline code: a command stays on one line, to be copied.
-const noBreakSpace = "\x1f"
 
 // Wrap breaks a paragraph into lines; those of a list item are indented below its text.
 func Wrap(paragraph string) string { return drawing.Fill(Width-2, paragraph) }

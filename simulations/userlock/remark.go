@@ -78,5 +78,6 @@ func (f Finding) introduceSlowNetwork() string {
 			"The timeline shows a renewal when Redis executes it, and the reply arrives later.")
 	}
 	text = i18n.Sprintf("%s If a renewal is already on its way when A is cut off, it still succeeds.", text)
-	return drawing.Fill(markdown.Width-4, text) + "\n"
+	const indent = 12 // go test adds this much to the output of TestLock's subtests
+	return drawing.Fill(markdown.Width-indent, text) + "\n"
 }
