@@ -158,6 +158,9 @@ func report(t *testing.T, c userlock.Conclusion) {
 	if r.failed > 1 {
 		text += "\n" + i18n.Text("To see the run of another failing subtest, select it with -run.")
 	}
+	if r.hiddenRace != "" {
+		text += "\n" + i18n.Text("For example:") + "\n  " + command(r.hiddenRace)
+	}
 	t.Log(text + summary(c))
 }
 
@@ -177,7 +180,8 @@ func promises(c userlock.Conclusion) []judge.Invariant {
 // reporter gives each subtest its result.
 type reporter struct {
 	userlock.Conclusion
-	failed int // number of failed subtests
+	failed     int    // number of failed subtests
+	hiddenRace string // the first race's subtest that failed without printing its run
 }
 
 func (r *reporter) promise(t *testing.T, promise judge.Invariant) {
@@ -203,6 +207,9 @@ func (r *reporter) race(t *testing.T, race userlock.Finding) {
 	case !r.Counts(race):
 		t.Skip(i18n.Text("the lock does not promise to pass this race"))
 	case race.Verdict == verdict.Broken:
+		if r.failed > 0 && r.hiddenRace == "" {
+			r.hiddenRace = t.Name()
+		}
 		r.fail(t, race)
 	}
 }

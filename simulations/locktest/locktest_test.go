@@ -50,6 +50,11 @@ func TestInAnotherModule(t *testing.T) {
 	require.Equal(t, 1, strings.Count(again, "Again: "), again)
 	plain := run("test", "./plain")
 	require.Equal(t, 1, strings.Count(plain, "Again: "), "only the worst violation has a run:\n%s", plain)
+	example := regexp.MustCompile(`For example:\s+go test -run '(.+)' (.+)`).FindStringSubmatch(plain)
+	require.NotNil(t, example, plain)
+	race := run("test", "-run", example[1], example[2])
+	require.Contains(t, race, "Again: go test -run '^TestLock$/^misdelete$'", "the example shows the first failing race")
+	require.NotContains(t, race, "For example:")
 	mutex := run("test", "-v", "./mutex")
 	require.NotContains(t, mutex, "BROKEN")
 	for _, output := range []string{plain, mutex} {

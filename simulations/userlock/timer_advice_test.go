@@ -118,6 +118,9 @@ func TestReplayMentionsTheSlowReplies(t *testing.T) {
 			require.Equal(t, want, found.Verdict, found.Story)
 			story := strings.Join(strings.Fields(found.Story), " ")
 			require.Equal(t, found.hasVerdict(), strings.Contains(story, slowReplies), found.Story)
+			for line := range strings.SplitSeq(found.introduceSlowNetwork(), "\n") {
+				require.LessOrEqual(t, len(line), 68, "TestLock's subtests have no more room: %s", line)
+			}
 		}
 	}
 }
