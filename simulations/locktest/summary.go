@@ -10,8 +10,8 @@ import (
 	"redislocklab/simulations/userlock"
 )
 
-// These widths remain of a terminal after go test's indentation of a subtest's
-// output, and after a typical position at the start of a message.
+// go test indents a subtest's output further, and it starts each message with a
+// file name and a line number. These widths leave room for that.
 const (
 	subtestColumns   = logColumns - 4
 	firstLineColumns = markdown.Width - len("    lock_test.go:10: ")
