@@ -1,3 +1,6 @@
+// To test your own lock, copy this file and replace the package name, the
+// stages' imports and the rows of the table at the end, with hasBug false.
+
 package simulations_test
 
 import (
@@ -8,6 +11,7 @@ import (
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	setnx "redislocklab/stage1_setnx"
@@ -17,49 +21,65 @@ import (
 	renewal "redislocklab/stage5_renewal"
 )
 
-// pausedUnlockDeletes pauses A inside Unlock, just before the command that
-// deletes the key, and reports whether that command deletes B's lock.
+// pausedUnlockDeletes reports whether a pause inside A's Unlock makes it delete
+// B's lock. Run 1 pauses A before Unlock's first command, run 2 before its
+// second, and so on, until Unlock finishes without a pause.
 func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bool {
 	server := miniredis.RunT(t) // only FastForward advances its clock
-	clientA := redis.NewClient(&redis.Options{Addr: server.Addr()})
-	clientB := redis.NewClient(&redis.Options{Addr: server.Addr()})
-	defer clientA.Close()
-	defer clientB.Close()
-	a, b := newLock(clientA), newLock(clientB)
-
-	acquired, err := a.TryLock(t.Context(), 10*time.Second)
-	require.NoError(t, err)
-	require.True(t, acquired)
-	t.Log("A acquires the lock for 10s.")
-
-	acquiredByB := false
-	clientA.AddHook(beforeCommand(func(command string) {
-		switch command {
-		case "get":
-			t.Log("A reads the key to compare the token.")
-		case "del", "evalsha": // A stays paused until this function returns
-			server.FastForward(11 * time.Second)
-			t.Logf("A is paused for 11s, before %s.", command)
-			acquiredByB, err = b.TryLock(t.Context(), 10*time.Second)
-			require.NoError(t, err)
-			t.Log("A's lease has expired. B acquires the lock.")
-		}
-	}))
-
-	err = a.Unlock(t.Context())
-	require.True(t, acquiredByB, "B must acquire the lock during the pause")
-	if !server.Exists("lock:{order}") {
-		require.NoError(t, err)
-		t.Log("BUG: A resumes and deletes B's lock.")
-		return true
+	connect := func() *redis.Client {
+		client := redis.NewClient(&redis.Options{Addr: server.Addr()})
+		t.Cleanup(func() { client.Close() })
+		return client
 	}
-	require.ErrorContains(t, err, "not held")
-	t.Log("A resumes and deletes nothing.")
-	require.NoError(t, b.Unlock(t.Context()))
-	return false
+	acquires := func(lock redisLock) bool {
+		acquired, err := lock.TryLock(t.Context(), 10*time.Second)
+		// Unlike require, assert also works on a goroutine that Unlock starts.
+		assert.NoError(t, err, "TryLock failed. For a busy lock, it must return false, nil.")
+		return acquired
+	}
+
+	for run := 1; ; run++ {
+		server.FlushAll()
+		clientA := connect()
+		a, b, c := newLock(clientA), newLock(connect()), newLock(connect())
+		require.True(t, acquires(a), "A can't acquire a free lock.")
+		require.False(t, acquires(b), "The lock doesn't keep B out while A holds it.")
+		t.Logf("Run %d: A acquires the lock and calls Unlock.", run)
+
+		commands, acquiredByB := 0, false
+		clientA.AddHook(beforeCommand(func(command string) {
+			commands++
+			if commands < run {
+				t.Logf("  A sends %s.", command)
+			} else if commands == run { // A is paused until this function returns
+				t.Logf("  A is paused for 11s, before %s.", command)
+				server.FastForward(11 * time.Second)
+				acquiredByB = acquires(b)
+			}
+		}))
+		err := a.Unlock(t.Context()) // after a pause, an error is fine
+
+		if commands < run { // every pause has been tried
+			require.True(t, acquires(c), "Unlock doesn't release the lock. It returned %v.", err)
+			require.NotZero(t, commands, "Unlock must use the client that the test provides.")
+			t.Log("  A finishes without a pause. The lock is free.")
+			_ = c.Unlock(t.Context())
+			return false
+		}
+		require.True(t, acquiredByB, "The lock doesn't expire after its TTL of 10s.")
+		t.Log("  A's 10s lease expires. B acquires the lock.")
+		if acquires(c) {
+			t.Log("  BUG: A resumes and deletes B's lock. C gets in too.")
+			_ = c.Unlock(t.Context())
+			_ = b.Unlock(t.Context())
+			return true
+		}
+		t.Log("  A resumes. B keeps its lock, so C is refused.")
+		_ = b.Unlock(t.Context())
+	}
 }
 
-// redisLock is the part of a lock's API that this test uses.
+// redisLock is what this test needs. Wrap your lock if its methods differ.
 type redisLock interface {
 	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 	Unlock(ctx context.Context) error
@@ -75,11 +95,14 @@ func (before beforeCommand) ProcessHook(send redis.ProcessHook) redis.ProcessHoo
 	}
 }
 
-func (beforeCommand) DialHook(h redis.DialHook) redis.DialHook { return h }
-
-func (beforeCommand) ProcessPipelineHook(h redis.ProcessPipelineHook) redis.ProcessPipelineHook {
-	return h
+func (before beforeCommand) ProcessPipelineHook(send redis.ProcessPipelineHook) redis.ProcessPipelineHook {
+	return func(ctx context.Context, cmds []redis.Cmder) error {
+		before("a pipeline")
+		return send(ctx, cmds)
+	}
 }
+
+func (beforeCommand) DialHook(h redis.DialHook) redis.DialHook { return h }
 
 // From stage 3 on, the comparison and the deletion are one atomic step, so no
 // pause can come between them.

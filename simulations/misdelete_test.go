@@ -1,3 +1,6 @@
+// To test your own lock, copy this file and replace the package name, the
+// stages' imports and the rows of the table at the end, with hasBug false.
+
 package simulations_test
 
 import (
@@ -22,38 +25,47 @@ import (
 // enough for the work to take longer than the lease.
 func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	server := miniredis.RunT(t) // only FastForward advances its clock
-	clientA := redis.NewClient(&redis.Options{Addr: server.Addr()})
-	clientB := redis.NewClient(&redis.Options{Addr: server.Addr()})
-	defer clientA.Close()
-	defer clientB.Close()
-	a, b := newLock(clientA), newLock(clientB)
+	connect := func() *redis.Client {
+		client := redis.NewClient(&redis.Options{Addr: server.Addr()})
+		t.Cleanup(func() { client.Close() })
+		return client
+	}
+	acquires := func(lock locker) bool {
+		acquired, err := lock.TryLock(t.Context(), 10*time.Second)
+		require.NoError(t, err, "TryLock failed. For a busy lock, it must return false, nil.")
+		return acquired
+	}
+	a, b, c := newLock(connect()), newLock(connect()), newLock(connect())
 
-	acquired, err := a.TryLock(t.Context(), 10*time.Second)
-	require.NoError(t, err)
-	require.True(t, acquired)
+	require.True(t, acquires(a), "A can't acquire a free lock.")
+	require.False(t, acquires(b), "The lock doesn't keep B out while A holds it.")
 	t.Log("A acquires the lock for 10s.")
 
 	server.FastForward(11 * time.Second)
 	t.Log("A works for 11s, which is longer than its lease.")
 
-	acquired, err = b.TryLock(t.Context(), 10*time.Second)
-	require.NoError(t, err)
-	require.True(t, acquired)
+	require.True(t, acquires(b), "The lock doesn't expire after its TTL of 10s.")
 	t.Log("A's lease has expired. B acquires the lock.")
 
-	err = a.Unlock(t.Context())
-	if !server.Exists("lock:{order}") {
-		require.NoError(t, err)
-		t.Log("BUG: A finishes and deletes B's lock.")
+	t.Log("A finishes and calls Unlock.")
+	_ = a.Unlock(t.Context()) // a correct lock may or may not return an error
+	if acquires(c) {
+		t.Log("BUG: A deleted B's lock, so C gets in too.")
+		_ = c.Unlock(t.Context())
+		_ = b.Unlock(t.Context())
 		return true
 	}
-	require.ErrorContains(t, err, "not held")
-	t.Log("A finishes and deletes nothing.")
-	require.NoError(t, b.Unlock(t.Context()))
+	t.Log("B still holds the lock, so C is refused.")
+
+	// An Unlock that never deletes anything would also get this far.
+	err := b.Unlock(t.Context())
+	require.True(t, acquires(c), "Unlock doesn't release the lock. It returned %v.", err)
+	t.Log("B unlocks, and only then does C get in.")
+	require.NoError(t, c.Unlock(t.Context()))
 	return false
 }
 
-// locker is the part of a lock's API that this test uses.
+// locker is what this test needs. Wrap your lock if its methods differ.
 type locker interface {
 	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 	Unlock(ctx context.Context) error
