@@ -4,9 +4,13 @@ import redis
 
 from lock import Lock  # your lock
 
-client = redis.Redis.from_url(os.environ["REDIS_URL"], decode_responses=True, socket_timeout=None)
+# The lock's client. Add your project's options here, such as decode_responses=True.
+client = redis.Redis.from_url(os.environ["REDIS_URL"])
+
+# The adapter's own client needs these options, so leave it as it is.
+lab = redis.Redis.from_url(os.environ["REDIS_URL"], decode_responses=True, socket_timeout=None)
 while True:
-    call, _, argument = client.blpop("lab:calls")[1].partition(" ")
+    call, _, argument = lab.blpop("lab:calls")[1].partition(" ")
     result = "ok"
     try:
         if call == "new":
@@ -17,4 +21,4 @@ while True:
             lock.release()
     except Exception as error:
         result = f"error {type(error).__name__}: {error}"
-    client.rpush("lab:results", result)
+    lab.rpush("lab:results", result)

@@ -3,12 +3,17 @@ package external_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
+	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/commands"
+	"redislocklab/simulations/contract"
+	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/external"
 	"redislocklab/simulations/internal/maven"
 	"redislocklab/simulations/internal/testlevel"
@@ -67,6 +72,41 @@ func TestAdaptersThroughTheJudge(t *testing.T) {
 			require.Contains(t, races, "resent", "the program must survive a broken connection")
 		})
 	}
+}
+
+// The lock compares GET's reply with its token, so it releases only if the client's replies have the type that it expects.
+func TestPythonLockGetsTheProjectsOptions(t *testing.T) {
+	const withDefaults = `client = redis.Redis.from_url(os.environ["REDIS_URL"])`
+	const decoding = `client = redis.Redis.from_url(os.environ["REDIS_URL"], decode_responses=True)`
+	for name, adapter := range map[string]struct{ old, new, replies string }{
+		"defaults":               {withDefaults, withDefaults, "bytes"},
+		"decode_responses":       {withDefaults, decoding, "str"},
+		"older, with one client": {"Lock(client,", "Lock(lab,", "str"},
+	} {
+		for expects, token := range map[string]string{"bytes": "str(self.token).encode()", "str": "self.token"} {
+			t.Run(name+"/lock expects "+expects, func(t *testing.T) {
+				folder := external.PythonFolder(t, "testdata/lock.py")
+				replaceIn(t, filepath.Join(folder, "adapter.py"), adapter.old, adapter.new)
+				replaceIn(t, filepath.Join(folder, "lock.py"), "str(self.token).encode()", token)
+				program := external.New("UNLOCK=compare python3 adapter.py", folder)
+				defer program.Close()
+				embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
+					lock := program.Subject().New(connect(), "order")
+					require.True(t, contract.Takes(t, lock, time.Second))
+					require.NoError(t, lock.Unlock(t.Context()))
+					released := connect().Exists(t.Context(), "lock:{order}").Val() == 0
+					require.Equal(t, expects == adapter.replies, released)
+				})
+			})
+		}
+	}
+}
+
+func replaceIn(t *testing.T, file, old, new string) {
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Contains(t, string(text), old)
+	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(string(text), old, new, 1)), 0o600))
 }
 
 // These judgements mostly wait, so they run at once, whatever the flag -parallel allows. Java gets only one race: the

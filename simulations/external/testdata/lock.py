@@ -21,7 +21,7 @@ class Lock:
         if os.environ["UNLOCK"] == "delete":
             self.client.delete(self.key)
         elif os.environ["UNLOCK"] == "compare":
-            if self.client.get(self.key) == self.token:
+            if self.client.get(self.key) == str(self.token).encode():
                 self.client.delete(self.key)
         else:
             self.client.eval(DELETE_OWN, 1, self.key, self.token)
