@@ -35,4 +35,10 @@ func (h *holder) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	return err == nil, err
 }
 
-func (h *holder) Unlock(ctx context.Context) error { return h.lock.Release(ctx) }
+// Unlock is also called without an acquisition, when there is no handle yet.
+func (h *holder) Unlock(ctx context.Context) error {
+	if h.lock == nil {
+		return redislock.ErrLockNotHeld
+	}
+	return h.lock.Release(ctx)
+}
