@@ -60,11 +60,14 @@
 //     tries every interleaving without a fault, and only some with one. If that is still too much, the lock is not judged.
 //   - A search that stops at its limit can end differently next time, because Go picks at random among the ready cases of a
 //     select.
+//   - Lock may wait past its deadline for the reply to its last command, as long as it then gives up instead of reporting
+//     success. Exercise 8 requires Lock to return on time.
 //   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
 //     failed renewal.
 //   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
+//     That includes a watchdog that stops with Lock's context, which the judge cancels once Lock has returned.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock.
 //   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses a TTL below
 //     one second, a pass doesn't show that its watchdog keeps a lease of less than 10 s, and the result says so.
@@ -110,7 +113,8 @@
 //     acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
 //   - If the lock has a watchdog, the judge catches a reused owner token only with LOCK=, and only while go-redis's retries
 //     are on.
-//   - The judge can miss two holders if Unlock releases in the background and the lock reuses its owner token.
+//   - The judge can miss two holders if Unlock releases in the background and the lock reuses its owner token. Generate a
+//     new one for each acquisition.
 //   - The judge does not notice a queue in the lock's key if a waiter sends a thousand commands before it joins.
 //   - The embedded Redis removes a key whose PXAT is the current millisecond, whereas Redis keeps it until that millisecond
 //     is over. A lock that relies on less than a millisecond of its lease may get a false alarm.
