@@ -22,10 +22,7 @@ func describeCommand(cmd redis.Cmder) string {
 		keys, isScript = args[2].(int)
 	}
 	if !isScript {
-		for _, arg := range args[1:] {
-			words = append(words, describeValue(arg))
-		}
-		return strings.Join(words, " ")
+		return strings.Join(append(words, describeArgs(cmd)...), " ")
 	}
 	words[0] = "EVAL"
 	for i, arg := range args[3:] {
@@ -36,6 +33,14 @@ func describeCommand(cmd redis.Cmder) string {
 		words = append(words, name+" = "+describeValue(arg))
 	}
 	return strings.Join(words, " ")
+}
+
+// describeArgs returns the arguments that follow the command's name.
+func describeArgs(cmd redis.Cmder) (args []string) {
+	for _, arg := range cmd.Args()[1:] {
+		args = append(args, describeValue(arg))
+	}
+	return args
 }
 
 // describeValue returns an argument as go-redis sends it.

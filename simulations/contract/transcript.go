@@ -58,6 +58,9 @@ type line struct {
 	unsuccessful  bool // the command has failed, or its reply says that it did nothing
 	returnsNil    bool // the call returns redis.Nil, which may be wrapped in any way
 	parsesOK      bool // the call has failed to parse the reply OK as a bool or a number
+
+	command, reply string // the name is in lower case; both are "" if the line is not a command
+	args           []string
 }
 
 func (t *transcript) add(process string, l line) {
@@ -228,6 +231,9 @@ func (t *transcript) recordCommands(process string, client redis.UniversalClient
 				}
 				t.add(process, line{
 					text:          text,
+					command:       cmd.Name(),
+					args:          describeArgs(cmd),
+					reply:         describeReply(cmd, result),
 					sendsDuration: slices.ContainsFunc(cmd.Args(), func(arg any) bool { _, is := arg.(time.Duration); return is }),
 					scriptNil:     strings.HasPrefix(cmd.Name(), "eval") && errors.Is(result, redis.Nil),
 					scriptZero:    strings.HasPrefix(cmd.Name(), "eval") && describeReply(cmd, result) == "0",

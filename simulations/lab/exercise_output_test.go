@@ -207,24 +207,39 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 		edit       *strings.Replacer
 		endOfCause string
 	}{
-		2: {{tokenInNew, `secondacquisitions|都是<token1>`}},
+		2: {
+			{tokenInNew, `secondacquisitions|都是<token1>`},
+			{replace("l.token = token", "l.token = rand.Text()"), `(reversed\.|写反。).*GETlock:\{stock\}-><token1>`},
+		},
 		3: {
+			{replace("[]string{key(l.name)}", "[]string{l.name}"), `key\(l.name\).*"lock:\{stock\}".*"stock".*KEYS\[1\]=stock.*contract/common.go`},
 			{replace("return 0", "return false"), endOfNilAdvice},
 			{replace("return 0", "return"), endOfNilAdvice},
 			{replace("return 0", ""), endOfNilAdvice},
 			{replace("return redis.call('DEL', KEYS[1])", "redis.call('DEL', KEYS[1]) return"), endOfNilAdvice},
 		},
-		4: {{replace("Publish(ctx, key(l.name)", "Publish(ctx, l.name"), `LockandUnlock\.|频道名。`}},
+		4: {
+			{replace("Publish(ctx, key(l.name)", "Publish(ctx, l.name"), `LockandUnlock\.|频道名。`},
+			{replace("return l.client.Publish", "return nil //"), `(wakeit\.|唤醒它。).*SUBSCRIBE.*unlock.lua.*<-`},
+		},
 		5: {
 			{replace("return "+pexpire, pexpire), `iftheymatch\.|PEXPIRE的结果。`},
 			{replace("return "+pexpire, pexpire+" return"), endOfNilAdvice},
 		},
 		10: {{replace("tx.SetStock", "db.SetStock"), `insteadofdb\.|不要用db。`}},
+		14: {
+			{replace("stock == 0", "stock == 0 || lock.Context().Err() != nil"), `thatstep\..*Aread.*Apaused.*Bread.*Aset.*Acommit|这一步。.*A暂停.*A提交`},
+			{replace("return shop.Transact", "ctx = lock.Context()\nreturn shop.Transact"), `thatstep\..*Aread.*Apaused.*Bread.*Acommit|这一步。.*A暂停.*A提交`},
+		},
+		15: {{replace("rand.Text()", "payment.OrderID+rand.Text()"), `asnew\..*paid60.*paid60|新的付款。`}},
 	}
 	lab := newLab(t)
 	versions := func(e workshop.Exercise) (all []userlock.Files) {
 		for _, mistake := range mistakes[e.Number] {
 			files, err := e.Solution(lab.Root)
+			if e.Number >= 14 { // these attempts leave the starter's mistake in place
+				files, err = e.Starter(lab.Root)
+			}
 			require.NoError(t, err)
 			for name, text := range files {
 				files[name] = []byte(mistake.edit.Replace(string(text)))

@@ -37,7 +37,7 @@ var answers = []answer{
 		{setnxAndExpire, "taken, err := l.client.Do(ctx, \"SET\", key(l.name), \"held\", \"NX\", \"EX\", ttl.Milliseconds()).Text()\n\tif err == redis.Nil {\n\t\terr = nil\n\t}\n\tl.held = taken == \"OK\"\n"},
 	}},
 
-	{exercise: 2, name: "SetNX with a token that is not kept", edits: []edit{
+	{exercise: 2, name: "SetNX with a token that is not kept", advice: unstoredToken, edits: []edit{
 		ownToken, ownField, ownNoField, ownImport, ownReset, asksFirst,
 		{setHeld, "taken, err := l.client.SetNX(ctx, key(l.name), rand.Text(), ttl).Result()\n\tif taken {\n\t\tl.token = \"?\"\n\t}\n\treturn taken, err\n"},
 	}, breaks: "the contract"},

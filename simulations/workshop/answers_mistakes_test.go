@@ -54,7 +54,7 @@ var beginners = []answer{
 	}, {
 		exercise: 3, name: "an index of 0 only in comments", breaks: "the contract",
 		edits: []edit{
-			{getCompareDel, "// There is no ARGV[0].\ndeleted, err := " + deleteIfOurs + "[]string{l.name}, l.token).Int64()\n"},
+			{getCompareDel, "// There is no ARGV[0].\ndeleted, err := " + deleteIfOurs + "[]string{key(l.name)}, l.name).Int64()\n"},
 			{"end return 0", "end return 0 -- nor KEYS[0]"},
 		},
 	}, {
@@ -65,7 +65,7 @@ var beginners = []answer{
 			{"ARGV[1]", "ARGV[0]"},
 		},
 	}, {
-		exercise: 3, name: "the name as the key", breaks: "the contract",
+		exercise: 3, name: "the name as the key", breaks: "the contract", advice: wrongKey,
 		transcript: "A    EVAL KEYS[1] = stock ARGV[1] = <token1> -> 0\n",
 		edits:      []edit{{getCompareDel, "deleted, err := " + deleteIfOurs + "[]string{l.name}, l.token).Int64()\n"}},
 	}, {
@@ -181,7 +181,7 @@ var mistaken = []answer{
 		{"deleted == 0", "deleted != 0"},
 	}},
 	// In these two, Unlock returns ErrNotHeld and has deleted nothing, so they get no advice.
-	{exercise: 3, name: "a release of another key", breaks: "the contract", edits: []edit{
+	{exercise: 3, name: "a release of another key", advice: wrongKey, breaks: "the contract", edits: []edit{
 		{"body release", "return l.client.Del(ctx, l.name).Result()\n"},
 	}},
 	{exercise: 3, name: "a release that outlasts the lease", breaks: "the contract", edits: []edit{

@@ -81,7 +81,7 @@ var wakeUps = []answer{
 		exercise: 4, solved: true, name: "another channel in the script", breaks: "handoff", advice: sameChannel,
 		edits: afterDEL("redis.call('PUBLISH', KEYS[1], '') return 1"),
 	},
-	{exercise: 4, solved: true, name: "no message on any channel", breaks: "handoff", edits: afterDEL("return 1")},
+	{exercise: 4, solved: true, name: "no message on any channel", breaks: "handoff", advice: noPublish, edits: afterDEL("return 1")},
 	{
 		exercise: 4, solved: true, name: "no return after PUBLISH", breaks: "the contract", advice: repliedNil,
 		edits: afterDEL("redis.call('PUBLISH', KEYS[1] .. ':free', '')"),

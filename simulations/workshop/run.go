@@ -58,7 +58,10 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 		return judged, err
 	}
 	judged.Files = files
-	if e.IsHandler() { // the advice is about locks
+	if e.IsHandler() {
+		if !e.Untouched(root, files) { // finding the starter's mistake is the exercise
+			judged.Advice = handlerMistake(judged.Last())
+		}
 		return judged, nil
 	}
 	judged.Crash = cmp.Or(judged.Crash, crashSentence(judged.Last()))

@@ -22,7 +22,7 @@ func timingMistake(f userlock.Finding) string {
 	run := f.Run.Trace
 	switch end := run[len(run)-1]; {
 	case end.Conflict.Kind == trace.FreeTooLong && end.Against > 0:
-		return cmp.Or(differentChannels(run), missedRelease(run, end.Against-1))
+		return cmp.Or(differentChannels(run), missedRelease(run, end.Against-1), silentRelease(run, end.Against-1))
 	case end.Conflict.Kind == trace.LossNotReported && end.Kind == trace.LeaseEnded:
 		return unnoticedExpiry(run[:len(run)-1], end)
 	}
@@ -127,6 +127,32 @@ func missedRelease(run trace.Trace, freed int) string {
 	}
 	return i18n.Sprintf("%s published its message before Redis had confirmed %s's subscription, "+
 		"and %s did not try the lock again after the confirmation.", message.Actor, waiter, waiter)
+}
+
+// silentRelease says so if a waiter was subscribed but the holder never published, or returns "". The event at index freed
+// has made the lock free.
+func silentRelease(run trace.Trace, freed int) string {
+	holder := run[freed].Actor
+	if run[freed].Kind != trace.Carried || run.HasFault() || run[len(run)-1].DoingOf(holder) == trace.Standing {
+		return "" // the lease expired, or the holder had no chance to publish
+	}
+	publishes := func(c trace.Command) bool { return c.Name == "publish" || c.Name == "spublish" }
+	listening := map[string]bool{}
+	for i, e := range run {
+		switch {
+		case e.Actor == holder && (publishes(e.Command) || slices.ContainsFunc(e.Command.Transaction, publishes)):
+			return ""
+		case e.Actor == holder || i > freed:
+		case e.Kind == trace.Unsubscribed || strings.HasSuffix(e.Command.Name, "unsubscribe"):
+			delete(listening, e.Actor)
+		case e.Kind == trace.Subscribed && e.Command.Reply.Text != string(trace.Delayed):
+			listening[e.Actor] = true
+		}
+	}
+	if len(listening) == 0 {
+		return ""
+	}
+	return i18n.Sprintf("A waiter was listening, but %s's release sent no PUBLISH to wake it.", holder)
 }
 
 // unnoticedExpiry explains what the holder's commands went through between the start of its last lease and its expiry.

@@ -102,6 +102,8 @@ const (
 	TimerNotMoved    Cause = "timer-not-moved"    // every renewal has succeeded, but Context is cancelled after the first lease
 	DeniesRenewal    Cause = "denies-renewal"     // a renewal script has replied 0, but the key still has the holder's token
 	DeniesRelease    Cause = "denies-release"     // Unlock has deleted the key and returned ErrNotHeld
+	DeniesToken      Cause = "denies-token"       // Unlock has read the holder's own token and returned ErrNotHeld
+	WrongKey         Cause = "wrong-key"          // Unlock has tried to release another key than the one that was acquired
 	StillHeld        Cause = "still-held"         // Unlock has returned ErrNotHeld, and the next TryLock ErrHeld
 	LeftBehind       Cause = "left-behind"        // Lock has returned an error, but its key is still there
 	UnlockOmitsLoss  Cause = "unlock-omits-loss"  // Context has reported the loss, and Unlock has not
@@ -112,6 +114,12 @@ const (
 	WrongUnit        Cause = "wrong-unit"         // a renewal uses seconds instead of milliseconds
 	ScriptReturnsNil Cause = "script-returns-nil" // a script has replied nil, and a call has returned that or the watchdog has misread it
 	ReturnsNil       Cause = "returns-nil"        // a call has returned redis.Nil
+)
+
+// What has damaged the data in a run of the shop.
+const (
+	PausedWrite   Cause = "paused-write"    // a process was paused just before a write or a commit, and the database rejected nothing
+	NewPaymentKey Cause = "new-payment-key" // an order was paid again with another idempotency key
 )
 
 // Culprit is the kind of code that a sentence about a cause blames.

@@ -70,6 +70,7 @@ import (
 	"redislocklab/simulations/clienthook"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/meaning"
@@ -151,7 +152,7 @@ func Report(r appcheck.Result, err error) verdict.Report {
 	if err != nil {
 		return verdict.Report{Verdict: verdict.NotJudged, Reason: err.Error()}
 	}
-	report := verdict.Report{Verdict: verdict.Holds, Schedule: r.Schedule, Schedules: r.Runs}
+	report := verdict.Report{Verdict: verdict.Holds, Cause: r.Cause, Schedule: r.Schedule, Schedules: r.Runs}
 	if r.Failure != "" {
 		report.Verdict, report.Violation.Text = verdict.Broken, strings.TrimSpace(r.Failure)
 	}
@@ -203,7 +204,11 @@ func (s Situation) program(h Handler) appcheck.Program {
 		if s.observe != nil {
 			s.observe(outcome)
 		}
-		s.report(run, db.explain(s.damage(outcome)), errs)
+		found := db.explain(s.damage(outcome))
+		if found.kind == wrongData && s.Bounds.Expiries > 0 && db.pausedWrite.Load() && !db.rejected {
+			run.SetCause(cause.PausedWrite)
+		}
+		s.report(run, found, errs)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"redislocklab/simulations/internal/appcheck"
@@ -25,6 +26,9 @@ type database struct {
 
 	open   map[string]*transaction // by process, while the transaction's work runs
 	strays []strayWrite
+
+	pausedWrite atomic.Bool // a process was paused just before a write or a commit
+	rejected    bool        // a statement's condition was not met
 }
 
 type stockRow struct {
@@ -105,7 +109,9 @@ func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) erro
 		appcheck.Step(ctx, i18n.Text("roll back"))
 	default:
 		rollBack = false // a late commit keeps its rows locked
+		ready := time.Now()
 		err = s.send(ctx, i18n.Text("commit"), true, func() { appcheck.StepResult(ctx, end(true)) }, func() { end(false) })
+		s.db.notePause(ready)
 	}
 	return err
 }
@@ -119,6 +125,13 @@ func (s session) send(ctx context.Context, description string, commits bool, eff
 	appcheck.Step(ctx, description)
 	effect()
 	return nil
+}
+
+// notePause records a pause if time has passed since a write or a commit was ready to be sent. The step itself takes none.
+func (d *database) notePause(ready time.Time) {
+	if time.Since(ready) > 0 {
+		d.pausedWrite.Store(true)
+	}
 }
 
 // statement is one read or write.
@@ -139,6 +152,7 @@ func (s session) execute(ctx context.Context, st statement) (ok bool, err error)
 	for ctx.Err() == nil {
 		var met bool
 		var blocker *transaction
+		ready := time.Now()
 		err := s.send(ctx, st.description, st.writes && s.tx == nil, func() {
 			var result any
 			result, met, blocker = s.try(st)
@@ -148,6 +162,9 @@ func (s session) execute(ctx context.Context, st statement) (ok bool, err error)
 		}, nil)
 		if err != nil {
 			return false, err
+		}
+		if st.writes {
+			s.db.notePause(ready)
 		}
 		if blocker == nil {
 			return met, nil
@@ -171,6 +188,7 @@ func (s session) try(st statement) (result any, ok bool, blocker *transaction) {
 		defer s.db.end(tx, true)
 	}
 	if st.condition != nil && !st.condition(tx) {
+		s.db.rejected = true
 		return i18n.Text("rejected"), false, nil
 	}
 	if owner := s.db.locks[st.row]; owner != nil && owner != tx {

@@ -12,6 +12,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/faults"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/shop"
@@ -94,7 +95,7 @@ func (c checkouts) run(run *appcheck.Run, start func(process int) any) damage {
 		wallet: &wallet{balance: c.funds, orders: map[string]bool{}, locks: map[string]*walletTx{}},
 		provider: &provider{
 			downUntil: time.Now().Add(c.down), silentUntil: time.Now().Add(c.silent),
-			keys: map[string]bool{}, paid: map[string]int{},
+			keys: map[string]bool{}, paid: map[string]int{}, lastKey: map[string]string{},
 		},
 	}
 	process := func(i int, requests []*paymentRequest, waits ...time.Duration) {
@@ -119,7 +120,11 @@ func (c checkouts) run(run *appcheck.Run, start func(process int) any) damage {
 		process(len(c.orders), customer.requests, c.comesBack, time.Second)
 	}
 	run.Wait()
-	return customer.damage(c.funds, !c.givesUp)
+	found := customer.damage(c.funds, !c.givesUp)
+	if found.kind == wrongData && customer.provider.paidWithNewKey {
+		run.SetCause(cause.NewPaymentKey)
+	}
+	return found
 }
 
 // customer is the client of the handler. It repeats each request until that has an answer: nil or shop.ErrNoFunds.

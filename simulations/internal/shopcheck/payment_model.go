@@ -35,6 +35,9 @@ type provider struct {
 	mu   sync.Mutex // not held during a step
 	keys map[string]bool
 	paid map[string]int // by order
+
+	lastKey        map[string]string // by order
+	paidWithNewKey bool              // an order that was already paid was paid again with a different key
 }
 
 func (p *provider) Pay(ctx context.Context, payment shop.Payment, key string) error {
@@ -49,7 +52,10 @@ func (p *provider) Pay(ctx context.Context, payment shop.Payment, key string) er
 			appcheck.StepResult(ctx, i18n.Text("known key"))
 			return
 		}
-		p.keys[key] = true
+		if p.paid[payment.OrderID] >= Price && key != p.lastKey[payment.OrderID] {
+			p.paidWithNewKey = true
+		}
+		p.keys[key], p.lastKey[payment.OrderID] = true, key
 		p.paid[payment.OrderID] += payment.Amount
 		appcheck.StepResult(ctx, i18n.Sprintf("paid %d", payment.Amount))
 	}, nil)

@@ -1,0 +1,56 @@
+package contract
+
+import (
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
+)
+
+// explainRefusedRelease looks for the reason why a holder's Unlock has just returned ErrNotHeld although its key still
+// exists. If Unlock used another key, it fails the rule at once, so that the failure names both keys.
+func (rt *ruleTest) explainRefusedRelease(p *process, what string) {
+	earlier, release := rt.transcript.splitAtLastCall(p.letter)
+	if len(release) == 0 {
+		return
+	}
+	key, last := rt.key(), release[len(release)-1]
+	mayDeleteKey := func(l line) bool { return l.command != "get" && slices.Contains(l.args, key) }
+	setThatToken := func(l line) bool { return slices.Contains(l.args, key) && slices.Contains(l.args, last.reply) }
+	switch used := last.releaseKey(); {
+	case used == "" || slices.ContainsFunc(release, mayDeleteKey):
+	case used != key && last.unsuccessful:
+		rt.observed = cause.WrongKey
+		releaseOf := func(key string) string { return i18n.Sprintf("a release of %q", rt.transcript.show(key)) }
+		rt.fail(what, releaseOf(key), releaseOf(used))
+	case used == key && slices.ContainsFunc(earlier, setThatToken):
+		rt.observed = cause.DeniesToken
+	}
+}
+
+// splitAtLastCall returns a process's lines from before its last call, and those within that call, which must have
+// returned. It returns nothing if the transcript no longer has the call's beginning.
+func (t *transcript) splitAtLastCall(process string) (before, within []line) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	own := slices.DeleteFunc(slices.Clone(t.lines), func(l line) bool { return l.process != process })
+	result := len(own) - 1
+	for i := result - 1; i >= 0; i-- {
+		if own[i].endsCall {
+			return own[:i], own[i+1 : result]
+		}
+	}
+	return nil, nil
+}
+
+// releaseKey returns the first key of a command that releases typically send, or "" for any other line.
+func (l line) releaseKey() string {
+	switch {
+	case strings.HasPrefix(l.command, "eval") && len(l.args) > 2 && l.args[1] != "0": // the script, the number of keys, the keys
+		return l.args[2]
+	case slices.Contains([]string{"get", "del", "unlink"}, l.command) && len(l.args) > 0:
+		return l.args[0]
+	}
+	return ""
+}
