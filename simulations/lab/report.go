@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"testing"
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/commands"
@@ -103,7 +102,7 @@ func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
 	}
 	page.Summary = slices.Concat(page.Summary, c.Guidance, labelled(i18n.Text("Tested:"), c.Tested),
 		labelled(i18n.Text("Not tested:"), c.NotTested), labelled(i18n.Text("Assumed:"), c.Assumptions))
-	table := r.raceTable(l.T)
+	table := r.raceTable(l)
 	if table.Rows != nil { // the lock has not ended the process before
 		page.Tables = []report.Table{table}
 	}
@@ -141,7 +140,7 @@ func labelled(label string, sentences []string) []string {
 }
 
 // raceTable has a column for the lock, one for its races on a real server if there are any, and two for stages.
-func (r lockReport) raceTable(t *testing.T) report.Table {
+func (r lockReport) raceTable(l *Lab) report.Table {
 	table := report.Table{Title: i18n.Text("Your lock, compared with stages 3 and 5"), Locks: []string{r.Folder}}
 	if r.ServerRaces != nil {
 		table.Locks = append(table.Locks, r.Folder+realServer)
@@ -163,7 +162,11 @@ func (r lockReport) raceTable(t *testing.T) report.Table {
 		}
 		race, _ := races.Find(f.Race)
 		for i, stage := range stages {
-			row = append(row, report.OfRace(race.Scenario, stage, runners[i].Play(t, race)))
+			run := report.OfRace(race.Scenario, stage, runners[i].Play(l.T, race))
+			if race.Further() { // make race knows only the course's races
+				run.Again = commands.Make("replay-lock", l.path(stage.Name), race.Name)
+			}
+			row = append(row, run)
 		}
 		table.Rows = append(table.Rows, row)
 	}
