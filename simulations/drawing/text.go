@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/inlinecode"
 )
 
 var listMarker = regexp.MustCompile(`^(-|\d\.) `)
@@ -55,8 +56,9 @@ func Thousands(n int) string {
 // Width counts the columns that a text takes.
 func Width(text string) (n int) {
 	for _, r := range text {
-		n++
 		if wide(r) {
+			n += 2
+		} else if r != inlinecode.Joiner {
 			n++
 		}
 	}
@@ -75,7 +77,8 @@ func parts(word string) (parts []string) {
 	for i, r := range word {
 		besideWide := wide(last) || wide(r)
 		heldByMark := strings.ContainsRune("，。、；：？！）》」”", r) || strings.ContainsRune("（《「“", last)
-		if i > 0 && besideWide && !heldByMark {
+		joined := r == inlinecode.Joiner || last == inlinecode.Joiner
+		if i > 0 && besideWide && !heldByMark && !joined {
 			parts, start = append(parts, word[start:i]), i
 		}
 		last = r

@@ -48,8 +48,8 @@ func notJudged(reason string) string {
 	return fill(firstLineColumns, i18n.Sprintf("not judged: %s", reason))
 }
 
-// fill wraps a paragraph. A command in backticks stays on one line.
+// fill wraps a paragraph. Commands in backticks and paths stay on one line.
 func fill(columns int, paragraph string) string {
-	lines := drawing.Fill(columns, inlinecode.Protect(paragraph))
+	lines := drawing.Fill(columns, inlinecode.ProtectPaths(inlinecode.Protect(paragraph)))
 	return inlinecode.Restore(strings.TrimSuffix(lines, "\n"))
 }

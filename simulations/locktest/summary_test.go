@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/golden"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/inlinecode"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -49,6 +50,33 @@ func TestACommandStaysOnOneLine(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Each command or path moves across the end of the line, and the prose around it must still wrap.
+func TestChineseCommandsAndPathsStayOnOneLine(t *testing.T) {
+	for _, code := range []string{
+		"`make -C ../学习资料/lab judge PROGRAM='go run 订单服务'`",
+		"../学习资料/分布式锁/program.go", `D:\学习资料\分布式锁`, "分布式锁.go:52",
+		inlinecode.Path("../my projects/lab/program.go"), inlinecode.Path("../资料（新）/实验"), inlinecode.Path("订单服务"),
+	} {
+		for length := range logColumns / 2 {
+			sentence := strings.Repeat("字", length) + "：" + code + "，" + strings.Repeat("字", logColumns)
+			for columns, text := range map[int]string{logColumns: listItem(sentence), firstLineColumns: notJudged(sentence)} {
+				requireFits(t, columns, text)
+				require.Contains(t, text, strings.Trim(code, "`"))
+				require.NotContains(t, text, string(inlinecode.Joiner))
+			}
+		}
+	}
+}
+
+func TestACommandWiderThanTheLogStaysWhole(t *testing.T) {
+	const command = "make -C ../学习资料/分布式锁实验/redislocklab judge PROGRAM='go run ../我的项目/订单服务/adapter'"
+	require.Equal(t, "not judged: run\n"+command+"\ninstead", notJudged("run `"+command+"` instead"))
+}
+
+func TestProtectedTextKeepsItsWidth(t *testing.T) {
+	require.Equal(t, "cd 目录 a/锁\nb", fill(12, "`cd 目录` a/锁 b"))
 }
 
 func TestListItemKeepsTheLinesOfAReport(t *testing.T) {
