@@ -170,21 +170,12 @@ func (c Command) programLine(name string, args []string) string {
 	return name + " " + strings.Join(words, " ")
 }
 
-// plain matches a value that neither a shell nor make changes.
-var plain = regexp.MustCompile(`^[\w./:,@%+-]*$`)
-
 // quoteFor returns the value of a variable as it is typed after the caller.
 func quoteFor(caller, value string) string {
-	if plain.MatchString(value) {
-		return value
-	}
 	if caller == "make" {
 		value = strings.ReplaceAll(value, "$", "$$")
 	}
-	if powershell.InUse {
-		return powershell.Quote(value)
-	}
-	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
+	return powershell.QuoteForUser(value)
 }
 
 // Fold returns a make command after a label, such as "Again: ". If the line would take more than columns, the last

@@ -256,3 +256,8 @@ func TestProgressShowsAFigureThatKeepsGrowing(t *testing.T) {
 	f := userlock.Finding{Bounds: &explorer.Bounds{}, Schedules: math.MaxInt, Commands: 12345}
 	require.Equal(t, "In progress: every interleaving: 12,345 commands so far", progressOf(userlock.Lock{}, f))
 }
+
+func TestLongReasonKeepsItsPathAndItsCommandWhole(t *testing.T) {
+	path := strings.Repeat("我的 项目/", 10) + "program.go"
+	require.Equal(t, "Copy\n"+path+"\nand run\n\n  make judge\n", longReason("copy `"+path+"` and run `make judge`"))
+}

@@ -8,6 +8,7 @@ import (
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/inlinecode"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/markdown"
 	"redislocklab/simulations/userlock"
@@ -78,8 +79,10 @@ func reasonFits(c userlock.Conclusion) bool {
 
 // longReason returns a reason as a paragraph. A command at its end gets a line of its own, to be copied.
 func longReason(reason string) string {
-	if before, command, found := strings.Cut(reason, "`"); found && strings.Count(command, "`") == 1 && strings.HasSuffix(command, "`") {
-		return markdown.Wrap(i18n.Capitalize(before)) + "\n  " + strings.TrimSuffix(command, "`") + "\n"
+	rest, endsWithCode := strings.CutSuffix(reason, "`")
+	if start := strings.LastIndex(rest, "`"); endsWithCode && start >= 0 {
+		before, command := inlinecode.Protect(rest[:start]), rest[start+1:]
+		return inlinecode.Restore(markdown.Wrap(i18n.Capitalize(before))) + "\n  " + command + "\n"
 	}
 	return markdown.Wrap(i18n.Sprintf("%s.", i18n.Capitalize(reason)))
 }

@@ -15,6 +15,8 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/inlinecode"
+	"redislocklab/simulations/internal/powershell"
 	"redislocklab/simulations/stacktrace"
 )
 
@@ -62,10 +64,10 @@ func (l Lock) withNextStep(reason, adapter string, source foreign.Lock) string {
 	}
 	command := commands.Make("judge", argument(source.Relative))
 	if root := source.Relative(source.Root); root != "." && strings.HasPrefix(command, "make ") { // in a test of the project
-		command = strings.Replace(commands.Make("judge", argument(filepath.ToSlash)), "make", "make -C "+root, 1)
+		command = strings.Replace(commands.Make("judge", argument(filepath.ToSlash)), "make", "make -C "+powershell.QuoteForUser(root), 1)
 	}
 	return i18n.Sprintf("%s; copy %s to %s, write the calls of your lock into it, and run `%s`",
-		reason, source.Relative(filepath.Join(source.Root, adapter)), source.Relative(target), command)
+		reason, inlinecode.Path(source.Relative(filepath.Join(source.Root, adapter))), inlinecode.Path(source.Relative(target)), command)
 }
 
 // needOwnProcess are the causes for which a lock can be judged only as a program.

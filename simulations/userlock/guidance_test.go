@@ -2,6 +2,7 @@ package userlock
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -47,6 +48,16 @@ func TestNotJudgedEndsWithNextStep(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestNextStepQuotesUnusualFolders(t *testing.T) {
+	parent := t.TempDir()
+	lock := Lock{Folder: ".", Dir: filepath.Join(parent, "shop")}
+	for _, folder := range []string{"my lab", "实验（新）"} {
+		step := lock.withNextStep("no", foreign.ProgramAdapter, lock.source(filepath.Join(parent, folder)))
+		require.Regexp(t, "copy `[^`]*"+folder+"/"+foreign.ProgramAdapter+"` to ", step)
+		require.Regexp(t, "`make -C '[^']*"+folder+"' judge ", step)
 	}
 }
 

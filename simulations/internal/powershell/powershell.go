@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"regexp"
 	"runtime"
+	"strings"
 )
 
 // InUse says whether commands are printed for PowerShell. Only tests change it.
@@ -36,4 +37,18 @@ func Program(path string) string {
 // otherwise stay set for later commands. The value must not contain an apostrophe.
 func WithVariable(name, value, command string) string {
 	return fmt.Sprintf("$env:%s='%s'; %s; $env:%[1]s=''", name, value, command)
+}
+
+// needsNoQuotes matches a value that no shell changes.
+var needsNoQuotes = regexp.MustCompile(`^[\w./:,@%+-]*$`)
+
+// QuoteForUser quotes a value, if necessary, for the user's shell: PowerShell if it is in use, and sh otherwise.
+func QuoteForUser(value string) string {
+	if needsNoQuotes.MatchString(value) {
+		return value
+	}
+	if InUse {
+		return Quote(value)
+	}
+	return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'"
 }
