@@ -144,7 +144,18 @@ func TestRaceSaysThatBlockForeverHasNoTimeout(t *testing.T) {
 }
 
 func TestMatrix(t *testing.T) {
-	require.Regexp(t, `(?m)^gc-pause +BROKEN +BROKEN +holds +holds +holds +holds +holds +holds$`, newLab(t).run(nil, "matrix"))
+	lab := newLab(t)
+	require.NoError(t, lab.Run([]string{"matrix"}, false), lab.out)
+	table, notes, _ := strings.Cut(lab.out.String(), "\n\n")
+	requireReadable(t, notes)
+	if len(beyond.Columns()) <= 8 { // the screen has no room for a ninth lock
+		requireReadable(t, table)
+	}
+	row := "gc-pause"
+	for _, lock := range beyond.Columns() {
+		row += " +" + simulations.Expected("gc-pause", lock.Name).Word()
+	}
+	require.Regexp(t, "(?m)^"+row+"$", table)
 	require.Regexp(t, `(?m)^crash-before-expire +BROKEN$`, newLab(t).run(nil, "matrix", "setnx-expire"))
 	require.ErrorContains(t, newLab(t).Run([]string{"matrix", "9"}, false), `no lock "9"`)
 }

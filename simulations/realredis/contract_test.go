@@ -184,7 +184,7 @@ func documentedRights(t *testing.T) string {
 
 func TestContractWithMinimalRights(t *testing.T) {
 	t.Parallel()
-	testRights(t, documentedRights(t), 0, len(lockErrors)-1) // native has rights of its own
+	testRights(t, documentedRights(t), 0, 7) // native and any later lock need other permissions
 }
 
 func TestContractOfStages1To3WithFewerRights(t *testing.T) {
