@@ -88,6 +88,19 @@ func TestMessagesAboutAddressesInBothLanguages(t *testing.T) {
 	require.Empty(t, c.console)
 }
 
+// STAGE can't name a user's lock, so its page must not suggest make report STAGE=… for an outdated address.
+func TestPageOfAUsersLockOffersNoCommandForAMissingSchedule(t *testing.T) {
+	c := startChromium(t)
+	found, err := report.Schedule(t, simulations.Stages()[1], "AAAtBA")
+	require.NoError(t, err)
+	found.Lock = "mine"
+	c.open(write(t, report.Page{Title: "mine", Orders: []report.Run{found}}), "schedule=AB&lock=mine")
+	text := run[string](c, `document.body.innerText`)
+	require.Contains(t, text, "this report has no schedule “AB” for mine")
+	require.NotContains(t, text, "make report")
+	require.Empty(t, c.console)
+}
+
 // htmlName is a name that would run a script if the page inserted it as HTML.
 const htmlName = `<img src=x onerror="document.title='harm'">'"&=#%+ </script><script>document.title='harm'</script>`
 

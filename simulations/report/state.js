@@ -21,6 +21,7 @@ const highlights = [...document.querySelectorAll('.highlight')];
 const opening = document.querySelector('.highlight.opening');
 const parameterNames = ['race', 'schedule', 'lock', 'case', 'handler', 'beside', 'step'];
 const sections = ['races', 'shop'].filter(byID); // of the start page
+const canAddSchedules = !document.querySelector('[data-user-lock]'); // make report LOCK=… takes no SCHEDULE
 
 // readRun reads a run from the page. The rows of its table are its steps.
 function readRun(element) {
@@ -95,7 +96,7 @@ const isSchedule = text => /^[\w+]+$/.test(text);
 
 // findSubstitute returns the run that the explorer has found for a lock, if the page lacks the schedule.
 function findSubstitute(schedule, lock) {
-  if (schedule === undefined || !isSchedule(schedule)) return undefined;
+  if (!canAddSchedules || schedule === undefined || !isSchedule(schedule)) return undefined;
   const found = runs.filter(run => run.lock === lock && run.schedule !== undefined);
   return found.some(run => run.schedule === schedule) ? undefined : found[0];
 }
@@ -109,6 +110,7 @@ function findRun(race, schedule, lock) {
   if (lock === undefined) throw Error(localize('it contains no lock'));
   if (!runs.some(run => run.lock === lock)) throw Error(localize('this report has no lock “%s”', lock));
   if (race !== undefined) throw Error(candidates.length ? localize('%s does not apply to %s', race, lock) : localize('this report has no race “%s”', race));
+  if (!canAddSchedules) throw Error(localize('this report has no schedule “%s” for %s', schedule, lock));
   if (!isSchedule(schedule)) throw Error(localize('“%s” is not a schedule', schedule));
   throw Error(localize('“%[1]s” on %[2]s is not in this report; to add it, run make report STAGE=%[2]s SCHEDULE=%[1]s', schedule, lock));
 }
