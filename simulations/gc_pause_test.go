@@ -1,5 +1,5 @@
 // To test your own lock, copy this file and replace the package name, the
-// stages' imports and the rows of the table at the end, with hasBug false.
+// stages' imports and the rows of the table at the end. Set hasBug to false.
 
 package simulations_test
 
@@ -61,12 +61,12 @@ func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bo
 
 		if commands < run { // every pause has been tried
 			require.True(t, acquires(c), "Unlock doesn't release the lock. It returned %v.", err)
-			require.NotZero(t, commands, "Unlock must use the client that the test provides.")
+			require.NotZero(t, commands, "The test can't pause Unlock: it uses another client, or a copy.")
 			t.Log("  A finishes without a pause. The lock is free.")
 			_ = c.Unlock(t.Context())
 			return false
 		}
-		require.True(t, acquiredByB, "The lock doesn't expire after its TTL of 10s.")
+		require.True(t, acquiredByB, "The lock doesn't expire within 11s. Give it a TTL of 10s.")
 		t.Log("  A's 10s lease expires. B acquires the lock.")
 		if acquires(c) {
 			t.Log("  BUG: A resumes and deletes B's lock. C gets in too.")

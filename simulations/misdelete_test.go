@@ -1,5 +1,5 @@
 // To test your own lock, copy this file and replace the package name, the
-// stages' imports and the rows of the table at the end, with hasBug false.
+// stages' imports and the rows of the table at the end. Set hasBug to false.
 
 package simulations_test
 
@@ -44,7 +44,7 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	server.FastForward(11 * time.Second)
 	t.Log("A works for 11s, which is longer than its lease.")
 
-	require.True(t, acquires(b), "The lock doesn't expire after its TTL of 10s.")
+	require.True(t, acquires(b), "The lock doesn't expire within 11s. Give it a TTL of 10s.")
 	t.Log("A's lease has expired. B acquires the lock.")
 
 	t.Log("A finishes and calls Unlock.")
@@ -61,7 +61,7 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	err := b.Unlock(t.Context())
 	require.True(t, acquires(c), "Unlock doesn't release the lock. It returned %v.", err)
 	t.Log("B unlocks, and only then does C get in.")
-	require.NoError(t, c.Unlock(t.Context()))
+	_ = c.Unlock(t.Context())
 	return false
 }
 

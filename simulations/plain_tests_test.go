@@ -64,6 +64,7 @@ func TestPlainTestsAcceptAnyKindOfRelease(t *testing.T) {
 		"script":                      {script(compareAndDelete), nil},
 		"script without an error":     {ignoringErrors(script(compareAndDelete)), nil},
 		"script on a goroutine":       {onGoroutine(script(compareAndDelete)), nil},
+		"script without a return":     {script(`if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end`), nil},
 		"EVAL":                        {eval, nil},
 		"WATCH":                       {watch, nil},
 	} {
