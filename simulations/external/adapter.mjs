@@ -3,9 +3,9 @@ import { Lock } from "./lock.mjs"; // your lock
 
 // Neither a broken connection nor a failed renewal may end the program.
 process.on("unhandledRejection", console.error);
-const connect = () => createClient({ url: process.env.REDIS_URL }).on("error", console.error).connect();
+const connect = (options) => createClient({ ...options, url: process.env.REDIS_URL }).on("error", console.error).connect();
 
-const client = await connect();
+const client = await connect({}); // the lock's client: add your project's options here
 const lab = await connect(); // BLPOP blocks its connection, so the lock cannot share it
 for (let lock; ; ) {
   const [call, argument] = (await lab.blPop("lab:calls", 0)).element.split(/ (.*)/s);
