@@ -184,7 +184,8 @@ func documentedRights(t *testing.T) string {
 
 func TestContractWithMinimalRights(t *testing.T) {
 	t.Parallel()
-	testRights(t, documentedRights(t), 0, 7) // native and any later lock need other permissions
+	const nativeIndex = 7 // native and any later lock need other permissions
+	testRights(t, documentedRights(t), 0, nativeIndex)
 }
 
 func TestContractOfStages1To3WithFewerRights(t *testing.T) {
