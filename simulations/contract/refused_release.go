@@ -8,25 +8,39 @@ import (
 	"redislocklab/simulations/internal/i18n"
 )
 
-// explainRefusedRelease looks for the reason why a holder's Unlock has just returned ErrNotHeld although its key still
-// exists. If Unlock used another key, it fails the rule at once, so that the failure names both keys.
-func (rt *ruleTest) explainRefusedRelease(p *process, what string) {
+// explainRefusedRelease looks for the reason why a holder's Unlock has just returned ErrNotHeld without deleting its
+// key. If Unlock used another key, it fails the rule at once, so that the failure names both keys.
+func (rt *ruleTest) explainRefusedRelease(p *process, what string, err error) {
 	earlier, release := rt.transcript.splitAtLastCall(p.letter)
 	if len(release) == 0 {
 		return
 	}
-	key, last := rt.key(), release[len(release)-1]
+	key, last := acquiredKey(earlier, rt.key()), release[len(release)-1]
 	mayDeleteKey := func(l line) bool { return l.command != "get" && slices.Contains(l.args, key) }
 	setThatToken := func(l line) bool { return slices.Contains(l.args, key) && slices.Contains(l.args, last.reply) }
 	switch used := last.releaseKey(); {
 	case used == "" || slices.ContainsFunc(release, mayDeleteKey):
 	case used != key && last.unsuccessful:
 		rt.observed = cause.WrongKey
-		releaseOf := func(key string) string { return i18n.Sprintf("a release of %q", rt.transcript.show(key)) }
-		rt.fail(what, releaseOf(key), releaseOf(used))
+		show := rt.transcript.show
+		rt.fail(what, i18n.Text("no error"), i18n.Sprintf("%s after it tried to release %q instead of %q", describe(err), show(used), show(key)))
 	case used == key && slices.ContainsFunc(earlier, setThatToken):
 		rt.observed = cause.DeniesToken
 	}
+}
+
+// acquiredKey returns the lock's usual key, unless the lines never name it and set another one instead.
+func acquiredKey(lines []line, usual string) string {
+	key := usual
+	for _, l := range lines {
+		if slices.Contains(l.args, usual) {
+			return usual
+		}
+		if l.command == "set" && len(l.args) > 0 {
+			key = l.args[0]
+		}
+	}
+	return key
 }
 
 // splitAtLastCall returns a process's lines from before its last call, and those within that call, which must have

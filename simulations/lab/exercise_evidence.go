@@ -25,7 +25,7 @@ func outcome(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) [
 	case j.Reason != "":
 		return []part{noResult(j.Reason)}
 	case j.Crash == "":
-		return kindOf(e).run(e, j.Last(), colours)
+		return kindOf(e).run(e, j, colours)
 	}
 	sentence, fatal := j.CrashParts()
 	parts := []part{beginning(evidence, 3, paragraphs(sentence))}
@@ -57,7 +57,8 @@ func printed(kind exerciseKind, j userlock.Judged) part {
 const printedLines = 10
 
 // violation shows the run of a lock, and the rule or the promise that it breaks.
-func violation(_ workshop.Exercise, f userlock.Finding, colours markdown.Colours) []part {
+func violation(_ workshop.Exercise, j userlock.Judged, colours markdown.Colours) []part {
+	f := j.Last()
 	switch {
 	case f.Rule != "":
 		parts := []part{beginning(essential, 2, paragraphs(i18n.Sprintf("The rule: %s", f.Rule))), lockRun(f, colours), transcript(f.Transcript)}
@@ -104,7 +105,8 @@ func withoutWrites(run trace.Trace) (kept trace.Trace) {
 }
 
 // sales shows the run of a situation, or says why there is none.
-func sales(e workshop.Exercise, f userlock.Finding, colours markdown.Colours) []part {
+func sales(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) []part {
+	f := j.Last()
 	if f.Reason != "" {
 		return []part{noResult(f.Reason)}
 	}
@@ -114,9 +116,19 @@ func sales(e workshop.Exercise, f userlock.Finding, colours markdown.Colours) []
 	var decisive func(trace.Event) bool
 	if shop, _ := shopcheck.ExerciseIn(e.Folder); shop.Own != nil {
 		decisive = shop.Own.Decisive
+	} else if f.Cause == cause.PausedWrite && j.Advice != "" { // the advice refers to these steps
+		decisive = aroundPause(f.Trace)
 	}
 	draw := func(lines int) string { return drawing.ShortRows(f.Trace, shopcheck.Columns, lines, decisive) }
 	return []part{timeline(draw, f.Run.Violation.Text, colours)}
+}
+
+// aroundPause selects what a paused process has read from the database, and its steps after the pause.
+func aroundPause(run trace.Trace) func(trace.Event) bool {
+	return func(e trace.Event) bool {
+		pause := slices.IndexFunc(run, func(p trace.Event) bool { return p.Kind == trace.Stopped && p.Actor == e.Actor })
+		return e.Kind == trace.Stepped && pause >= 0 && (e.Command.Reply.Text != "" || e.At > run[pause].At)
+	}
 }
 
 // timeline is a drawing with the sentences below it. These can quote a long error, and then get a third of the lines.

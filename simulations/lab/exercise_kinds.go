@@ -22,9 +22,9 @@ type exerciseKind struct {
 	printed, untouched, done string // messages of make exercise
 	fails, asGood            string // messages of make compare
 
-	line    func(workshop.Exercise, userlock.Finding) string                   // of a check, in the list
-	run     func(workshop.Exercise, userlock.Finding, markdown.Colours) []part // that decides
-	remarks func(*Lab, workshop.Exercise, userlock.Judged) string              // on what was not tried, and on the cost
+	line    func(workshop.Exercise, userlock.Finding) string                  // of a check, in the list
+	run     func(workshop.Exercise, userlock.Judged, markdown.Colours) []part // that decides
+	remarks func(*Lab, workshop.Exercise, userlock.Judged) string             // on what was not tried, and on the cost
 }
 
 var lockExercise = exerciseKind{

@@ -209,10 +209,10 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 	}{
 		2: {
 			{tokenInNew, `secondacquisitions|都是<token1>`},
-			{replace("l.token = token", "l.token = rand.Text()"), `(reversed\.|写反。).*GETlock:\{stock\}-><token1>`},
+			{replace("l.token = token", "l.token = rand.Text()"), `(toDEL\.|执行DEL。).*GETlock:\{stock\}-><token1>`},
 		},
 		3: {
-			{replace("[]string{key(l.name)}", "[]string{l.name}"), `key\(l.name\).*"lock:\{stock\}".*"stock".*KEYS\[1\]=stock.*contract/common.go`},
+			{replace("[]string{key(l.name)}", "[]string{l.name}"), `key\(l.name\).*"stock".*"lock:\{stock\}".*KEYS\[1\]=stock.*contract/common.go`},
 			{replace("return 0", "return false"), endOfNilAdvice},
 			{replace("return 0", "return"), endOfNilAdvice},
 			{replace("return 0", ""), endOfNilAdvice},
@@ -228,7 +228,7 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 		},
 		10: {{replace("tx.SetStock", "db.SetStock"), `insteadofdb\.|不要用db。`}},
 		14: {
-			{replace("stock == 0", "stock == 0 || lock.Context().Err() != nil"), `thatstep\..*Aread.*Apaused.*Bread.*Aset.*Acommit|这一步。.*A暂停.*A提交`},
+			{replace("stock == 0", "stock == 0 || lock.Context().Err() != nil"), `thatstep\..*Aread.*Apaused.*Bcommit.*Aset.*Acommit|这一步。.*A暂停.*A提交`},
 			{replace("return shop.Transact", "ctx = lock.Context()\nreturn shop.Transact"), `thatstep\..*Aread.*Apaused.*Bread.*Acommit|这一步。.*A暂停.*A提交`},
 		},
 		15: {{replace("rand.Text()", "payment.OrderID+rand.Text()"), `asnew\..*paid60.*paid60|新的付款。`}},

@@ -9,9 +9,9 @@ import (
 
 const (
 	wrongKey      = "The release used a different key from the acquisition"
-	unstoredToken = "TryLock stores the token that Unlock compares, and that the comparison isn't reversed"
+	unstoredToken = "TryLock stores the token that Unlock compares, and that a match leads to DEL"
 	noPublish     = "release sent no PUBLISH"
-	pausedWrite   = "No check of the lock can prevent that step"
+	pausedWrite   = "no such check can prevent that step"
 	differentKeys = "different idempotency keys"
 )
 
@@ -22,7 +22,7 @@ func TestAdviceAppearsOnlyWhereItIsTrue(t *testing.T) {
 }
 
 func refusedReleases() []answer {
-	const keys, bothKeys = "[]string{key(l.name)}", `expected a release of "lock:{stock}", got a release of "stock"`
+	const keys, bothKeys = "[]string{key(l.name)}", `"lock: not held" after it tried to release "stock" instead of "lock:{stock}"`
 	reversed := edit{"new unlock.lua", "if redis.call('GET', KEYS[1]) ~= ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0"}
 	all := []answer{
 		{exercise: 2, name: "another token is stored", advice: unstoredToken, edits: []edit{{"l.token = token", "l.token = rand.Text()"}}},
@@ -31,6 +31,7 @@ func refusedReleases() []answer {
 		{exercise: 2, name: "GET of the name", advice: wrongKey, story: bothKeys, edits: []edit{{"Get(ctx, key(l.name))", "Get(ctx, l.name)"}}},
 		{exercise: 2, name: "DEL of the name", advice: wrongKey, story: bothKeys, edits: []edit{{"Del(ctx, key(l.name))", "Del(ctx, l.name)"}}},
 		{exercise: 3, name: "the name as the key", advice: wrongKey, story: bothKeys, edits: []edit{{keys, "[]string{l.name}"}}},
+		{exercise: 3, name: "SET of the name", advice: wrongKey, story: `instead of "stock"`, edits: []edit{{`"SET", key(l.name)`, `"SET", l.name`}}},
 		{exercise: 3, name: "a reversed comparison", edits: []edit{reversed}},
 		{exercise: 3, name: "a second key", edits: []edit{reversed, {keys, "[]string{key(l.name), l.name}"}}},
 		{exercise: 3, name: "the right key comes second", edits: []edit{{keys, "[]string{l.name, key(l.name)}"}}},

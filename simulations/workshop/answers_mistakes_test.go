@@ -180,7 +180,7 @@ var mistaken = []answer{
 	{exercise: 3, name: "Unlock misreads the result", breaks: "the contract", advice: "how Unlock reads it", edits: []edit{
 		{"deleted == 0", "deleted != 0"},
 	}},
-	// In these two, Unlock returns ErrNotHeld and has deleted nothing, so they get no advice.
+	// In these two, Unlock returns ErrNotHeld and has deleted nothing, so the advice above would be wrong.
 	{exercise: 3, name: "a release of another key", advice: wrongKey, breaks: "the contract", edits: []edit{
 		{"body release", "return l.client.Del(ctx, l.name).Result()\n"},
 	}},

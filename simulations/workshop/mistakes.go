@@ -42,10 +42,10 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		return i18n.Text("The error has the expected text, but errors.Is can't find the expected error in it. " +
 			"Return that error itself, or wrap it with %w in fmt.Errorf.")
 	case f.Cause == cause.WrongKey:
-		return i18n.Text("The release used a different key from the acquisition. Use key(l.name) for both.")
+		return i18n.Text("The release used a different key from the acquisition; both need key(l.name).")
 	case f.Cause == cause.DeniesToken:
 		return i18n.Text("The key still had the holder's token, but Unlock didn't delete it. " +
-			"Check that TryLock stores the token that Unlock compares, and that the comparison isn't reversed.")
+			"Check that TryLock stores the token that Unlock compares, and that a match leads to DEL.")
 	case f.Cause == cause.StillHeld:
 		return i18n.Text("Unlock returned ErrNotHeld but still counts the lock as held. " +
 			"Unlock must reset its state before it returns ErrNotHeld. " +
@@ -95,8 +95,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 func handlerMistake(f userlock.Finding) string {
 	switch f.Cause {
 	case cause.PausedWrite:
-		return i18n.Text("The pause began after any check of the lock, just before the holder's next write or commit. " +
-			"No check of the lock can prevent that step.")
+		return i18n.Text("The pause began just before the next write or commit, when a last check of the lock would still have passed. " +
+			"So no such check can prevent that step.")
 	case cause.NewPaymentKey:
 		return i18n.Text("The payments for this order had different idempotency keys, so the provider treated each one as new.")
 	}
