@@ -12,19 +12,20 @@ import (
 // key. If Unlock used another key, it fails the rule at once, so that the failure names both keys.
 func (rt *ruleTest) explainRefusedRelease(p *process, what string, err error) {
 	earlier, release := rt.transcript.splitAtLastCall(p.letter)
-	if len(release) == 0 {
+	if len(earlier) == 0 || len(release) == 0 {
 		return
 	}
 	key, last := acquiredKey(earlier, rt.key()), release[len(release)-1]
 	mayDeleteKey := func(l line) bool { return l.command != "get" && slices.Contains(l.args, key) }
-	setThatToken := func(l line) bool { return slices.Contains(l.args, key) && slices.Contains(l.args, last.reply) }
+	// If an earlier Unlock came in between, that call may have lost the token, and TryLock is not to blame.
+	justSetThatToken := slices.Contains(earlier[len(earlier)-1].args, last.reply)
 	switch used := last.releaseKey(); {
 	case used == "" || slices.ContainsFunc(release, mayDeleteKey):
 	case used != key && last.unsuccessful:
 		rt.observed = cause.WrongKey
 		show := rt.transcript.show
 		rt.fail(what, i18n.Text("no error"), i18n.Sprintf("%s after it tried to release %q instead of %q", describe(err), show(used), show(key)))
-	case used == key && slices.ContainsFunc(earlier, setThatToken):
+	case used == key && justSetThatToken:
 		rt.observed = cause.DeniesToken
 	}
 }

@@ -27,6 +27,7 @@ func refusedReleases() []answer {
 	all := []answer{
 		{exercise: 2, name: "another token is stored", advice: unstoredToken, edits: []edit{{"l.token = token", "l.token = rand.Text()"}}},
 		{exercise: 2, name: "a reversed comparison", advice: unstoredToken, edits: []edit{{"owner != token", "owner == token"}}},
+		{exercise: 2, name: "a failed Unlock loses the token", edits: []edit{{"owner, err := l.client.Get", "l.token = rand.Text()\nowner, err := l.client.Get"}}},
 		{exercise: 2, name: "no command", edits: []edit{{"body release", "return 0, nil\n"}}},
 		{exercise: 2, name: "GET of the name", advice: wrongKey, story: bothKeys, edits: []edit{{"Get(ctx, key(l.name))", "Get(ctx, l.name)"}}},
 		{exercise: 2, name: "DEL of the name", advice: wrongKey, story: bothKeys, edits: []edit{{"Del(ctx, key(l.name))", "Del(ctx, l.name)"}}},
