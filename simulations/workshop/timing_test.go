@@ -135,12 +135,34 @@ func TestDifferentChannelsAreNamedOnlyIfTheRunShowsThem(t *testing.T) {
 	}
 	require.Contains(t, mistakeIn(run), "published to `\"released\"`, but the waiter subscribed to `\"free\"`")
 	requireSilence(t, run, map[string]func(trace.Trace){
-		"no message":          func(r trace.Trace) { r[2] = r[1] },
 		"no subscription":     func(r trace.Trace) { r[0] = r[1] },
 		"one of two channels": func(r trace.Trace) { r[0].Command = command("subscribe", "free", "released") },
 		"one of two messages": func(r trace.Trace) { r[1].Command = command("publish", "free", "") },
 		"a pattern":           func(r trace.Trace) { r[0].Command = command("psubscribe", "rel*") },
 		"another conflict":    func(r trace.Trace) { r[3].Conflict.Kind = trace.WaitTooLong },
+	})
+}
+
+func TestMissingPublishIsNamedOnlyIfTheRunShowsIt(t *testing.T) {
+	publish := trace.Command{Name: "publish", Args: []string{"free", ""}}
+	run := trace.Trace{
+		{Kind: trace.Subscribed, Actor: "B", Command: trace.Command{Name: "subscribe", Args: []string{"free"}}},
+		{Kind: trace.Carried, Actor: "B"},
+		{Kind: trace.Carried, Actor: "A"},
+		{Kind: trace.Carried, Actor: "A"},
+		{Kind: trace.StillFree, Conflict: trace.Conflict{Kind: trace.FreeTooLong}, Against: 3},
+	}
+	require.Contains(t, mistakeIn(run), noPublish)
+	requireSilence(t, run, map[string]func(trace.Trace){
+		"the holder's subscription":   func(r trace.Trace) { r[0].Actor = "A" },
+		"an unconfirmed subscription": func(r trace.Trace) { r[0].Command.Reply.Text = string(trace.Delayed) },
+		"a late subscription":         func(r trace.Trace) { r[0], r[3] = r[3], r[0] },
+		"a closed subscription":       func(r trace.Trace) { r[1].Kind = trace.Unsubscribed },
+		"an expiry":                   func(r trace.Trace) { r[2] = trace.Event{Kind: trace.LeaseEnded} },
+		"a crash":                     func(r trace.Trace) { r[3].Kind = trace.Crashed },
+		"a paused holder":             func(r trace.Trace) { r[4].Doing = []trace.Doing{trace.Standing} },
+		"a message in a script":       func(r trace.Trace) { r[3].Kind, r[3].Command = trace.Published, publish },
+		"a message in a transaction":  func(r trace.Trace) { r[3].Command.Transaction = []trace.Command{publish} },
 	})
 }
 
