@@ -47,6 +47,9 @@ var lockErrors = []contract.Errors{
 	{NotHeld: native.ErrNotHeld, Held: native.ErrHeld, Busy: native.ErrBusy, Invalid: native.ErrInvalid},
 }
 
+// nativeIndex is native's place in lockErrors.
+const nativeIndex = 7
+
 // rulesAboutTime wait for a lease to end or to be renewed, or limit how long a call takes. They take long, and do not
 // depend on the kind of server.
 var rulesAboutTime = []string{
@@ -184,8 +187,7 @@ func documentedRights(t *testing.T) string {
 
 func TestContractWithMinimalRights(t *testing.T) {
 	t.Parallel()
-	const nativeIndex = 7 // native and any later lock need other permissions
-	testRights(t, documentedRights(t), 0, nativeIndex)
+	testRights(t, documentedRights(t), 0, nativeIndex) // native and any later lock need other permissions
 }
 
 func TestContractOfStages1To3WithFewerRights(t *testing.T) {

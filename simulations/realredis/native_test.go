@@ -36,7 +36,7 @@ func version(t *testing.T, client redis.UniversalClient) string {
 func TestNative(t *testing.T) {
 	t.Parallel()
 	skipWithoutDelex(t, beyond.Subjects()[2], asRedis(realredis.Start(t)).Connect)
-	testRights(t, "~lock:* +set +delex", len(lockErrors)-1, len(lockErrors))
+	testRights(t, "~lock:* +set +delex", nativeIndex, nativeIndex+1)
 }
 
 // Without DELEX, TryLock returns an error, and a race gives this reason instead of a verdict.
