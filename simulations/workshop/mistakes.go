@@ -44,8 +44,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 	case f.Cause == cause.WrongKey:
 		return i18n.Text("The release used a different key from the acquisition; both need key(l.name).")
 	case f.Cause == cause.DeniesToken:
-		return i18n.Text("The key still had the holder's token, but Unlock didn't delete it. " +
-			"Check that TryLock stores the token that Unlock compares, and that a match leads to DEL.")
+		return i18n.Text("The key still had the value that TryLock set, but Unlock didn't delete it. " +
+			"Check that this value is the owner token, that TryLock stores the token that Unlock compares, and that a match leads to DEL.")
 	case f.Cause == cause.StillHeld:
 		return i18n.Text("Unlock returned ErrNotHeld but still counts the lock as held. " +
 			"Unlock must reset its state before it returns ErrNotHeld. " +
@@ -95,8 +95,8 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 func handlerMistake(f userlock.Finding) string {
 	switch f.Cause {
 	case cause.PausedWrite:
-		return i18n.Text("The pause began just before the next write or commit, when a last check of the lock would still have passed. " +
-			"So no such check can prevent that step.")
+		return i18n.Text("The pause began after the last chance to check the lock, just before the next write or commit. " +
+			"So no check of the lock can prevent that step.")
 	case cause.NewPaymentKey:
 		return i18n.Text("The payments for this order had different idempotency keys, so the provider treated each one as new.")
 	}

@@ -130,7 +130,7 @@ func missedRelease(run trace.Trace, freed int) string {
 }
 
 // silentRelease says so if a waiter was subscribed but the holder never published, or returns "". The event at index freed
-// has made the lock free.
+// has made the lock free. The trace lacks a PUBLISH that fails inside redis.pcall, so that counts as none.
 func silentRelease(run trace.Trace, freed int) string {
 	holder := run[freed].Actor
 	if run[freed].Kind != trace.Carried || run.HasFault() || run[len(run)-1].DoingOf(holder) == trace.Standing {

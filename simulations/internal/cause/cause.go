@@ -102,7 +102,7 @@ const (
 	TimerNotMoved    Cause = "timer-not-moved"    // every renewal has succeeded, but Context is cancelled after the first lease
 	DeniesRenewal    Cause = "denies-renewal"     // a renewal script has replied 0, but the key still has the holder's token
 	DeniesRelease    Cause = "denies-release"     // Unlock has deleted the key and returned ErrNotHeld
-	DeniesToken      Cause = "denies-token"       // Unlock has read the holder's own token and returned ErrNotHeld
+	DeniesToken      Cause = "denies-token"       // Unlock has read the value that TryLock set and returned ErrNotHeld
 	WrongKey         Cause = "wrong-key"          // Unlock has tried to release another key than the one that was acquired
 	StillHeld        Cause = "still-held"         // Unlock has returned ErrNotHeld, and the next TryLock ErrHeld
 	LeftBehind       Cause = "left-behind"        // Lock has returned an error, but its key is still there
@@ -118,7 +118,7 @@ const (
 
 // What has damaged the data in a run of the shop.
 const (
-	PausedWrite   Cause = "paused-write"    // a process was paused just before a write or a commit, and the database rejected nothing
+	PausedWrite   Cause = "paused-write"    // a process was paused just before a write or a commit, and the shop oversold
 	NewPaymentKey Cause = "new-payment-key" // an order was paid again with another idempotency key
 )
 

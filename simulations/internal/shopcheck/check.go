@@ -204,11 +204,12 @@ func (s Situation) program(h Handler) appcheck.Program {
 		if s.observe != nil {
 			s.observe(outcome)
 		}
-		found := db.explain(s.damage(outcome))
-		if found.kind == wrongData && s.Bounds.Expiries > 0 && db.pausedWrite.Load() && !db.rejected {
+		// After a rejection, the mistake is to have carried on, and the pause explains nothing.
+		oversold := len(outcome.Tickets) > s.Stock
+		if oversold && s.Bounds.Expiries > 0 && db.pausedWrite.Load() && !db.rejected {
 			run.SetCause(cause.PausedWrite)
 		}
-		s.report(run, found, errs)
+		s.report(run, db.explain(s.damage(outcome)), errs)
 	}
 }
 
