@@ -11,7 +11,6 @@ import (
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	setnx "redislocklab/stage1_setnx"
@@ -33,8 +32,7 @@ func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bo
 	}
 	acquires := func(lock redisLock) bool {
 		acquired, err := lock.TryLock(t.Context(), 10*time.Second)
-		// Unlike require, assert also works on a goroutine that Unlock starts.
-		assert.NoError(t, err, "TryLock failed. For a busy lock, it must return false, nil.")
+		require.NoError(t, err, "TryLock failed. For a busy lock, it must return false, nil.")
 		return acquired
 	}
 
@@ -54,14 +52,15 @@ func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bo
 			} else if commands == run { // A is paused until this function returns
 				t.Logf("  A is paused for 11s, before %s.", command)
 				server.FastForward(11 * time.Second)
-				acquiredByB = acquires(b)
+				// Unlock may be on another goroutine, where require doesn't work.
+				acquiredByB, _ = b.TryLock(t.Context(), 10*time.Second)
 			}
 		}))
 		err := a.Unlock(t.Context()) // after a pause, an error is fine
 
 		if commands < run { // every pause has been tried
-			require.True(t, acquires(c), "Unlock doesn't release the lock. It returned %v.", err)
-			require.NotZero(t, commands, "The test can't pause Unlock: it uses another client, or a copy.")
+			require.True(t, acquires(c), "Unlock doesn't release the lock (error: %v).", err)
+			require.NotZero(t, commands, "The test can't pause Unlock. Use the given client, not a copy.")
 			t.Log("  A finishes without a pause. The lock is free.")
 			_ = c.Unlock(t.Context())
 			return false

@@ -59,7 +59,7 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 
 	// An Unlock that never deletes anything would also get this far.
 	err := b.Unlock(t.Context())
-	require.True(t, acquires(c), "Unlock doesn't release the lock. It returned %v.", err)
+	require.True(t, acquires(c), "Unlock doesn't release the lock (error: %v).", err)
 	t.Log("B unlocks, and only then does C get in.")
 	_ = c.Unlock(t.Context())
 	return false

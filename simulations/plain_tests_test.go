@@ -8,6 +8,7 @@ import (
 	"errors"
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 	"time"
 
@@ -92,6 +93,7 @@ func TestPlainTestsNameOtherMistakes(t *testing.T) {
 		"has an invalid script": {setNX, script("return ("), "Unlock doesn't release"},
 		"never expires":         {setWithoutTTL, onGoroutine(del), "doesn't expire"},
 		"never refuses":         {setWithoutNX, eval, "doesn't keep B out"},
+		"busy is an error":      {setNXOrFail, eval, "it must return false, nil"},
 	} {
 		for race, findsBug := range plainTests {
 			t.Run(name+"/"+race, func(t *testing.T) {
@@ -103,7 +105,7 @@ func TestPlainTestsNameOtherMistakes(t *testing.T) {
 				child.Env = append(os.Environ(), inChild+"=1")
 				output, err := child.CombinedOutput()
 				require.Error(t, err)
-				require.Contains(t, string(output), lock.message)
+				require.Equal(t, 1, strings.Count(string(output), lock.message), "%s", output)
 				require.NotContains(t, string(output), "BUG")
 			})
 		}
@@ -135,6 +137,11 @@ func (l ownLock) Unlock(ctx context.Context) error { return l.release(ctx, l) }
 
 func setNX(ctx context.Context, l ownLock, ttl time.Duration) (bool, error) {
 	return l.client.SetNX(ctx, l.key, l.token, ttl).Result()
+}
+
+func setNXOrFail(ctx context.Context, l ownLock, ttl time.Duration) (bool, error) {
+	err := l.client.Do(ctx, "SET", l.key, l.token, "NX", "PX", ttl.Milliseconds()).Err()
+	return err == nil, err
 }
 
 func setWithoutTTL(ctx context.Context, l ownLock, _ time.Duration) (bool, error) {
