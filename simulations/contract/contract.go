@@ -3,8 +3,8 @@
 // or races. Start with Test in this file. common.go, input.go, token.go and concurrent.go have the rules for all
 // locks, waiting.go and network.go those for a lock that waits, and context.go those for a lock with a Context.
 // Only the exercises check those in exercises.go, giving_up.go, handoff.go and renewal.go. process.go has the processes
-// of a rule, check.go says how it fails, and transcript.go records the commands before that. wire.go and delay.go inject
-// network faults into a client.
+// of a rule, check.go says how it fails, and transcript.go records the commands before that. refusal.go tells a second holder
+// from a TryLock that waits. wire.go and delay.go inject network faults into a client.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package contract
@@ -25,7 +25,7 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// Helpers that can fail a rule belong in this file or in check.go: a Failure has the innermost line outside them,
+// Helpers that can fail a rule belong in one of the helperFiles: a Failure has the innermost line outside them,
 // because that is the line of the rule.
 
 // Environment runs a test with an empty Redis. The clients from connect must not retry by themselves
@@ -172,6 +172,7 @@ type ruleTest struct {
 
 	transcript *transcript
 	admitted   bool        // see Failure
+	heldUntil  time.Time   // the process of the last mustLock certainly holds the lock until then; zero after mustUnlock
 	observed   cause.Cause // see Failure.Cause
 	hasNoToken bool        // the lock stores no token in its key, and the rule is about one
 }

@@ -13,10 +13,11 @@ import (
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
+	"redislocklab/simulations/verdict"
 	"redislocklab/simulations/world"
 )
 
-// clarify corrects a finding whose run alone would hide the cause of its violation.
+// clarify corrects a finding whose run alone would hide the cause of its violation, or the limit of its pass.
 func (s *session) clarify(f Finding) Finding {
 	switch {
 	case f.Cause == cause.DoesNotRelease && s.Program == "": // a program chooses its own contexts
@@ -30,6 +31,8 @@ func (s *session) clarify(f Finding) Finding {
 	case f.Invariant == judge.Sound && s.results.Key == "" && f.conflict().Conflict.Kind == trace.NeverAcquired:
 		// The lock failed before the judge had found its key, so the judge can't tell whether Redis granted the lock.
 		f.Run.Trace[len(f.Run.Trace)-1].Conflict = trace.Conflict{}
+	case f.RuleName == ruleRefusal && f.Verdict == verdict.Holds && s.Program == "" && s.tryLockWaits():
+		f.Cause = cause.TryLockWaits // its retries end before the rule's lease does
 	}
 	return f
 }
@@ -57,4 +60,22 @@ func (s *session) releasesAfterLock(cancels bool) bool {
 		}
 	})
 	return released.Load()
+}
+
+// tryLockWaits reports whether TryLock takes longer while another process holds the lock than while it is free.
+func (s *session) tryLockWaits() bool {
+	const tolerance = 10 * time.Millisecond // for a few more commands
+	var waits atomic.Bool
+	_ = tryWithDelay(s.t, func(t *testing.T, connect func() redis.UniversalClient) {
+		var took [2]time.Duration
+		for process := range took {
+			lock, start := sampleOf(s.subject, process, connect()), time.Now()
+			if acquired, _ := lock.TryLock(t.Context(), world.TTL); acquired {
+				defer lock.Unlock(t.Context())
+			}
+			took[process] = time.Since(start)
+		}
+		waits.Store(took[1] > took[0]+tolerance)
+	})
+	return waits.Load()
 }

@@ -253,6 +253,7 @@ func (c Conclusion) solutionOfBlocking() string {
 // The names of rules on which a decision depends.
 const (
 	ruleNoConnection = "no connection" // the only rule in which a wrong success meets no other holder
+	ruleRefusal      = "false while another process holds it"
 	ruleRequestedTTL = "the requested TTL"
 	ruleEndsAtUnlock = "context: ends at unlock" // it asks a lock to end its goroutine
 )
@@ -260,8 +261,8 @@ const (
 // These are for violations that no race is about.
 var (
 	solutionByRule = map[string]string{
-		"false while another process holds it": "2", // the races test all of it but an Unlock by the refused process
-		"wait: a free lock":                    "4", "wait: woken by the release": "4",
+		ruleRefusal:         "2", // the races test all of it but an Unlock by the refused process
+		"wait: a free lock": "4", "wait: woken by the release": "4",
 	}
 	solutionByPromise = map[judge.Invariant]string{
 		judge.OwnerOnly: "3", judge.NoOrphan: "4", judge.BoundedWait: "4", judge.Honest: "4",

@@ -31,6 +31,9 @@
 // ErrHeld, ErrBusy, ErrInvalid or ErrLost, any error is accepted in its place. These checks change the verdict only if
 // they show a second holder, or a panic in ordinary use.
 //
+// A TryLock that retries until the holder's lease has expired is not a second holder, and a pass says that it waits. To
+// see what it does when it runs out of retries, the judge then keeps the lock busy for a minute.
+//
 // To learn the lease, the judge acquires the lock with two TTLs, and reads the TTL of the key. It accepts a constant (1 s
 // to 15 min), a margin, rounding to seconds, or a factor of up to 4, and judges the lock with that lease. Any other
 // difference, such as a wrong unit, breaks a promise.
@@ -103,6 +106,9 @@
 //     until its key expires, so it may get a false alarm if it has an earlier deadline of its own.
 //   - A call that needs more than five seconds to acquire a free lock counts as one that cannot acquire it. If TryLock
 //     sleeps, the lock is judged only if its key shows its owner and its lease.
+//   - The judge misses a TryLock that retries for more than a minute before it takes the lock by force or goes ahead without
+//     it. It can also miss one that does so only after it has seen the same holder for a whole lease. If TryLock retries
+//     without a limit, a holder's watchdog keeps it from ever returning, and the lock is BROKEN.
 //   - If TryLock sleeps before its SET, the races overrun, stop-the-world and failover can end too early and show "holds".
 //   - In real time, the race lost-reply can be left not judged if the lock's first retry comes only after a whole lease.
 //   - In real time, the race failed-try catches a program that takes an error for an acquisition, unless it first retries

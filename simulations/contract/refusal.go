@@ -1,0 +1,69 @@
+package contract
+
+import (
+	"time"
+
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/i18n"
+)
+
+// mustNotLock calls TryLock while another process holds the lock.
+func (rt *ruleTest) mustNotLock(p *process, situation ...string) {
+	what := "TryLock " + append(situation, "while another process holds the lock")[0]
+	taken, err := rt.tryWhileHeld(p, briefLease, what)
+	rt.admitted = taken
+	rt.check(!taken && err == nil, what, "false", describeTry(taken, err))
+}
+
+// tryWhileHeld calls TryLock while the lock is held. A TryLock that retries can outlast the holder's lease and then
+// rightly succeed. That ends the rule, but it counts as a second holder only if the call also enters a lock that stays busy.
+func (rt *ruleTest) tryWhileHeld(p *process, ttl time.Duration, what string) (bool, error) {
+	start := time.Now()
+	taken, err := p.TryLock(rt.ctx, ttl)
+	if time.Since(start) > promptly && time.Now().After(rt.heldUntil) {
+		rt.observed = cause.TryLockWaits
+	}
+	if taken && rt.observed == cause.TryLockWaits {
+		waited := rt.failure(what, "false", i18n.Text("true, after it had waited for the lease to expire"))
+		_ = p.Unlock(rt.ctx)
+		if rt.entersBusyLock() {
+			rt.admitted, rt.observed = true, ""
+			rt.fail("TryLock while another process keeps the lock busy", "false", "true")
+		}
+		rt.failWith(waited)
+	}
+	return taken, err
+}
+
+// entersBusyLock shows what TryLock does when it runs out of retries. For up to a minute, a holder releases the lock
+// and acquires it again before each lease can expire. The result is true if a waiter's TryLock succeeds all the same.
+func (rt *ruleTest) entersBusyLock() bool {
+	holder, waiter := rt.process(), rt.process()
+	if held, _ := holder.TryLock(rt.ctx, longLease); !held {
+		return false
+	}
+	var taken bool
+	done := async(func() (err error) { taken, err = waiter.TryLock(rt.ctx, briefLease); return err })
+	for end := time.Now().Add(time.Minute); time.Now().Before(end); {
+		select {
+		case <-done:
+			return taken
+		case <-time.After(rt.sureLease(longLease)):
+		}
+		nextAttempt := waiter.wire.Hold() // it must not arrive while the lock is free
+		_ = holder.Unlock(rt.ctx)
+		held, _ := holder.TryLock(rt.ctx, longLease)
+		nextAttempt.Go()
+		if !held || len(done) > 0 { // Unlock may have handed the lock over
+			break
+		}
+	}
+	_ = holder.Unlock(rt.ctx)
+	<-done
+	return false
+}
+
+// sureLease returns for how long a new holder certainly has the lock. A key may outlast the TTL and yet be taken over.
+func (rt *ruleTest) sureLease(ttl time.Duration) time.Duration {
+	return min(ttl, rt.subject.LeaseOf(ttl)) * 9 / 10
+}

@@ -1,0 +1,113 @@
+package contract
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations"
+	"redislocklab/simulations/internal/cause"
+	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/locks"
+)
+
+// retries describe a TryLock that waits.
+type retries struct {
+	stage int           // of the lock that makes the attempts; stage 5 has a watchdog
+	lease time.Duration // 0: the TTL
+	limit time.Duration
+	then  string // "gives up", "forces" or "goes ahead"
+}
+
+type retrier struct {
+	locks.Locker
+	retries
+	client redis.UniversalClient
+	key    string
+}
+
+func (r retries) subject() locks.Subject {
+	stage := simulations.Stages()[r.stage-1]
+	return locks.Subject{
+		Name:  "retrier",
+		Lease: func(ttl time.Duration) time.Duration { return cmp.Or(r.lease, ttl) },
+		New: func(client redis.UniversalClient, name string) locks.Locker {
+			lock := stage.New(client, name)
+			time.AfterFunc(2*time.Minute, func() { _ = lock.Unlock(context.Background()) }) // a rule that fails leaves the watchdog running
+			return retrier{lock, r, client, stage.KeyOf(name)}
+		},
+	}
+}
+
+func (l retrier) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	ttl = cmp.Or(l.lease, ttl)
+	for end := time.Now().Add(l.limit); time.Now().Before(end); time.Sleep(317 * time.Millisecond) {
+		if taken, err := l.Locker.TryLock(ctx, ttl); taken || err != nil {
+			return taken, err
+		}
+	}
+	if l.then == "forces" {
+		l.client.Del(ctx, l.key)
+		return l.Locker.TryLock(ctx, ttl)
+	}
+	return l.then == "goes ahead", nil
+}
+
+// Lock is for the rules in which the holder has waited.
+func (l retrier) Lock(ctx context.Context, ttl time.Duration) error {
+	return l.Locker.(locks.Waiter).Lock(ctx, cmp.Or(l.lease, ttl))
+}
+
+func TestTryLockThatWaitsIsASecondHolderOnlyIfItEntersAHeldLock(t *testing.T) {
+	rules := []string{"false while another process holds it", "many locks on one client", "wait: a free lock", "wait: woken by the release"}
+	for _, lock := range []retries{{stage: 4}, {stage: 5}, {stage: 4, lease: 3 * time.Second}, {stage: 4, lease: 20 * time.Second}} {
+		for _, lock.limit = range []time.Duration{time.Second, 3 * time.Second, 7 * time.Second, 40 * time.Second} {
+			for _, lock.then = range []string{"gives up", "forces", "goes ahead"} {
+				t.Run(fmt.Sprint(lock), func(t *testing.T) {
+					if lock.limit != 7*time.Second || lock.lease > 0 {
+						testlevel.Long(t)
+					}
+					for _, rule := range rules {
+						broken, failure := firstBroken(t, lock.subject(), rule)
+						require.Equal(t, lock.then != "gives up", failure.Admitted, "%s: %s\n%s", rule, failure, failure.Calls)
+						require.Equal(t, broken != "" && !failure.Admitted, failure.Cause == cause.TryLockWaits, "%s: %s", rule, failure)
+					}
+				})
+			}
+		}
+	}
+}
+
+// An exercise must return false at once, so the rule still fails.
+func TestTryLockThatWaitsOutTheLeaseBreaksTheRule(t *testing.T) {
+	_, failure := firstBroken(t, retries{stage: 4, limit: time.Hour}.subject(), "false while another process holds it")
+	require.Contains(t, failure.String(), "expected false, got true, after it had waited for the lease to expire")
+	require.Regexp(t, `5\.\d+s B +TryLock\(1s\) = true, nil\n$`, failure.Transcript)
+	require.Regexp(t, `^contract/common\.go:`, failure.Source)
+	require.False(t, failure.Admitted)
+}
+
+// stateless waits for the key to expire, even if that key is its own.
+type stateless struct{ retrier }
+
+func (l stateless) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	if left := l.client.PTTL(ctx, l.key).Val(); left > 0 {
+		time.Sleep(left + time.Millisecond)
+	}
+	return l.client.SetNX(ctx, l.key, "held", ttl).Result()
+}
+
+func TestTryLockThatWaitsForItsOwnLeaseIsNotReentrant(t *testing.T) {
+	subject := retries{stage: 4}.subject()
+	create := subject.New
+	subject.New = func(client redis.UniversalClient, name string) locks.Locker {
+		return stateless{create(client, name).(retrier)}
+	}
+	_, failure := firstBroken(t, subject, "a shared lock")
+	require.Equal(t, cause.TryLockWaits, failure.Cause, failure)
+}
