@@ -61,6 +61,9 @@ func handlePanic(panicked any) {
 	if frames.Passes(stack, frames.UnlockAgain) {
 		format = i18n.Text("%s panics at %s: %s; this was a second Unlock after one acquisition")
 	}
+	if frames.Passes(stack, frames.ContextWithoutLock) {
+		why = cause.PanicInContext
+	}
 	message, _, _ := strings.Cut(strings.TrimPrefix(fmt.Sprint(panicked), "runtime error: "), "\n")
 	r.guard.Abandon(fault(why, did(format, stack[i], message)))
 }

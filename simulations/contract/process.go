@@ -86,6 +86,11 @@ func (p *process) Lock(ctx context.Context, ttl time.Duration) error {
 // Context calls Context. Only the rules of contextContract use it.
 func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifier).Context() }
 
+// contextWithoutLock marks a call that the author of the lock may not expect, so that a panic in it can be explained.
+func (p *process) contextWithoutLock() context.Context {
+	return frames.ContextWithoutLock(p.Locker.(locks.LossNotifier))
+}
+
 // note adds something that happens to the process to the transcript.
 func (p *process) note(event string) { p.transcript.add(p.letter, line{text: event}) }
 

@@ -16,6 +16,8 @@ type Holder struct {
 	Waits     bool          // in Lock
 	BudgetEnd time.Duration // when the time limit of that wait ends
 
+	silentCall string // "TryLock" or "Lock" if its last attempt has sent no command; read only when that call returns
+
 	Far       bool // its connection to Redis is slow or interrupted
 	Stopped   bool // paused
 	StoppedAt time.Duration

@@ -67,7 +67,7 @@ const (
 	Subscribed   Kind = "subscribed"    // Command, such as SUBSCRIBE or UNSUBSCRIBE; with the reply "delayed", it has no effect yet
 	Unsubscribed Kind = "unsubscribed"  // the process closed the connection of a subscription, and still waits
 	Published    Kind = "published"     // Command, a PUBLISH in the script of the previous command
-	Entered      Kind = "entered"       // the critical section
+	Entered      Kind = "entered"       // the critical section; Call is set only if it has succeeded without sending a command
 	Told         Kind = "told"          // the lock reported its loss to the process
 	Failed       Kind = "failed"        // Call returned Error
 	Busy         Kind = "busy"          // the process should make a call, and Call has not returned

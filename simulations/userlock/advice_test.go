@@ -131,6 +131,7 @@ func TestUnlockThatDoesNotRelease(t *testing.T) {
 		c := concludeWithoutRules(sessionFor(t, lock))
 		require.Equal(t, cause.DoesNotRelease, c.Violations[0].Cause, lock)
 		require.Equal(t, isForJobs, strings.Contains(c.Guidance[0], "make job"), lock)
+		require.Equal(t, isForJobs, c.Violations[0].Remark() != "", "%s: an error reply explains itself", lock)
 
 		run := c.Violations[0].Run
 		for i, e := range run.Trace {

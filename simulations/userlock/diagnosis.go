@@ -30,7 +30,7 @@ func (c Conclusion) lackedStage(violation Finding) (solution string) {
 		return cmp.Or(solutionByRule[violation.RuleName], "1")
 	}
 	if violation.releasesLaterAcquisition() || violation.lacksScript() || violation.inheritsTTL() ||
-		violation.inLastMoment() || violation.acceptsFailedTry() {
+		violation.inLastMoment() || violation.acceptsFailedTry() || violation.trustsOwnState() {
 		return "" // no lesson shows these, so the result names the fix
 	}
 	event := violation.conflict()
@@ -195,14 +195,16 @@ func (f Finding) lacksScript() bool {
 	return len(missing) > 0
 }
 
-// unlockHasError reports whether Unlock has returned an error, or Redis has, which Unlock may ignore. NOSCRIPT
-// only asks the client for the text of a script.
+// unlockHasError reports whether Unlock has returned an error, or Redis has, which Unlock may ignore.
 func (f Finding) unlockHasError() bool {
 	return f.Run != nil && slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool {
-		ofUnlock := e.Kind == trace.Failed && e.Call == "Unlock"
-		ofRedis := e.Command.Reply.Error && e.Command.Reply.Text != "NOSCRIPT"
-		return ofUnlock || ofRedis
+		return e.Kind == trace.Failed && e.Call == "Unlock" || hasErrorReply(e)
 	})
+}
+
+// hasErrorReply ignores NOSCRIPT, which only asks the client for the text of a script.
+func hasErrorReply(e trace.Event) bool {
+	return e.Command.Reply.Error && e.Command.Reply.Text != "NOSCRIPT"
 }
 
 // unlockWithEndedContext returns the Unlock that has left the key of a violation behind, because its context had ended.

@@ -49,6 +49,9 @@ func (f Finding) Remark() string {
 	if f.Cause == cause.PanicUnacquired && f.Rule == "" {
 		return i18n.Text("The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there.")
 	}
+	if remark := f.remarkOnState(); remark != "" {
+		return remark
+	}
 	switch unlock, found := f.unlockWithEndedContext(); {
 	case f.conflict().Conflict.Kind == trace.GaveUpEarly:
 		return i18n.Text("Lock gives up by itself, for example after a fixed number of tries. " +

@@ -11,6 +11,7 @@ type Cause string
 const (
 	Panic           Cause = "panic"
 	PanicUnacquired Cause = "panic-unacquired" // in Unlock, which was called without an acquisition
+	PanicInContext  Cause = "panic-in-context" // which was called while no lock was held
 	Goexit          Cause = "goexit"
 	EndlessLoop     Cause = "endless-loop"
 	NeverReturns    Cause = "never-returns"
@@ -18,7 +19,7 @@ const (
 )
 
 // IsPanic reports whether the lock has panicked, in whichever call.
-func (c Cause) IsPanic() bool { return c == Panic || c == PanicUnacquired }
+func (c Cause) IsPanic() bool { return c == Panic || c == PanicUnacquired || c == PanicInContext }
 
 // How a lock fails without any fault.
 const (
@@ -27,6 +28,12 @@ const (
 	NeedsWaitContext  Cause = "needs-wait-context" // Unlock releases the lock only if Lock's context is still active
 	UnlockHangs       Cause = "unlock-hangs"
 	SendsAfterRelease Cause = "sends-after-release"
+)
+
+// Why a key stays in a sequence of calls without a fault.
+const (
+	RefusalForgets Cause = "refusal-forgets" // the holder's own further attempt was refused before its Unlock
+	SilentUnlock   Cause = "silent-unlock"   // the holder's Unlock has sent no command
 )
 
 // ReturnedEarly is the Error of an event with the Call trace.UnlockWithEndedContext, if Unlock has returned the error of

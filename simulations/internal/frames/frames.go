@@ -127,6 +127,11 @@ func UnlockAgain(ctx context.Context, lock interface{ Unlock(context.Context) er
 	return lock.Unlock(ctx)
 }
 
+// ContextWithoutLock calls Context of a lock that is not held.
+func ContextWithoutLock(lock interface{ Context() context.Context }) context.Context {
+	return lock.Context()
+}
+
 // AwaitProgram calls a function that waits for a lock in another language, and has its own time limit.
 func AwaitProgram(wait func()) { wait() }
 

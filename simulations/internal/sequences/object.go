@@ -40,6 +40,9 @@ type lockObject struct {
 	inCall  bool
 	slowed  bool // the run has delayed a command during its last call: see latency
 
+	silentCall      string // the method of its last call, if the process has sent no command during it
+	refusedAsHolder bool   // since its last success
+
 	acquisitions, unlocks int // only its goroutine uses these
 
 	used       bool // it has been called
@@ -127,6 +130,7 @@ func (r *run) begin(o *lockObject, m method, timeLimit time.Duration) <-chan res
 			o.name.callers[o.process], arguments = o, trace.Seconds(m.ttl())
 		}
 		o.used, o.inCall, o.slowed, o.undisturbed = true, true, false, false
+		o.silentCall = m.String()
 		r.observe(nil)
 		r.record(nil, trace.Event{Kind: trace.Stepped, Actor: o.process.name, Call: fmt.Sprintf("%s.%s(%s)", o.label, m, arguments)})
 	})

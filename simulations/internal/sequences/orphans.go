@@ -3,6 +3,7 @@ package sequences
 import (
 	"time"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
@@ -23,11 +24,23 @@ func (r *run) checkOrphans() {
 		r.pass(r.longestLease) // the first attempt may have cleaned up
 		if !r.witnessAcquires(n) && !r.over {
 			r.violate(violation{
-				severity: blocked, promise: judge.NoOrphan, conflict: trace.NeverExpires, object: o, against: o.entered,
+				severity: blocked, promise: judge.NoOrphan, conflict: trace.NeverExpires, object: o, against: o.entered, cause: o.whyKeyStays(),
 				text: i18n.Sprintf("%s still holds the lock several leases after its last call", o.label),
 			})
 		}
 	}
+}
+
+// whyKeyStays returns what the object's calls show about a key that has outlasted its Unlock; "": nothing.
+func (o *lockObject) whyKeyStays() cause.Cause {
+	switch {
+	case o.hadFault || o.unpaired > 0:
+	case o.refusedAsHolder:
+		return cause.RefusalForgets
+	case o.silentCall == unlock.String():
+		return cause.SilentUnlock
+	}
+	return ""
 }
 
 // checkLease is for an object whose call has just created the key. That key must not inherit the longer TTL of an earlier

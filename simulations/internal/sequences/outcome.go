@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -29,6 +30,7 @@ type violation struct {
 	severity severity
 	promise  judge.Invariant
 	text     string
+	cause    cause.Cause        // "": the run shows no particular one
 	conflict trace.ConflictKind // "": the timeline has no mark
 	object   *lockObject        // whose lock it concerns
 	event    int                // that breaks the rule, counted from 1; 0: the last one
@@ -91,6 +93,7 @@ func (o outcome) report() verdict.Report {
 	} else if r.worst != nil {
 		shown = *r.worst
 		report.Verdict, report.Violation = verdict.Broken, judge.Violation{Invariant: shown.promise, Text: shown.text}
+		report.Cause = shown.cause
 	}
 	timeline, inserted := r.log.timeline(shown)
 	report.Trace, report.Schedule = timeline, r.steps.String()

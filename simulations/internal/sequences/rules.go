@@ -40,6 +40,7 @@ func (r *run) acquire(o *lockObject, s *step) {
 		got = r.checkRefusal(o, s.method, got)
 	}
 	o.unsure = !got.ok && (o.unsure || s.fault != noFault)
+	o.refusedAsHolder = !got.ok && o.unpaired > 0 && o.name.owner == o
 	if got.ok {
 		r.enter(o, offered, got)
 		if createsKey {
@@ -110,7 +111,7 @@ func (r *run) enter(o *lockObject, offered terms, got result) {
 		default: // a lock may round its lease down to seconds
 			o.until = got.at.Add(offered.lease - min(time.Second, offered.lease/2))
 		}
-		o.entered = r.record(o.name, trace.Event{Kind: trace.Entered, Actor: o.process.name})
+		o.entered = r.record(o.name, trace.Event{Kind: trace.Entered, Actor: o.process.name, Call: o.silentCall})
 	})
 	r.locked(r.observeContexts)
 	if o.relies() && o.context != nil {
@@ -274,7 +275,7 @@ func (r *run) checkReleased(o *lockObject) {
 	r.pass(judge.Promptly)
 	if o.name.owner == o && !r.witnessAcquires(o.name) && !r.over {
 		r.violate(violation{
-			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: o, against: o.entered,
+			severity: delay, promise: judge.NoOrphan, conflict: trace.NotReleased, object: o, against: o.entered, cause: o.whyKeyStays(),
 			text: i18n.Sprintf("%s called Unlock, but its lock was not released", o.label),
 		})
 	}
