@@ -19,7 +19,7 @@ func TestDocumentsHaveTheirBlocks(t *testing.T) {
 		"simulations/docs/beyond.md":          "race sql sql beyond-verdicts diff",
 		"simulations/docs/choosing-a-lock.md": "code code code code code code sql code shop-table",
 		"simulations/docs/commands.md":        "commands optional-locks without-make",
-		"simulations/docs/judge-your-lock.md": "judge",
+		"simulations/docs/judge-your-lock.md": "code judge",
 		"simulations/docs/measurements.md":    "library-verdicts library-verdicts",
 		"simulations/docs/races.md":           "timeline promises races faults",
 		"simulations/docs/slides.md":          "shop-run code picture picture picture code picture shop-run sql shop-run",

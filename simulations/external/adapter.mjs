@@ -12,6 +12,7 @@ for (let lock; ; ) {
   let result = "ok";
   try {
     if (call === "new") lock = new Lock(client, argument);
+    // If "try" gets a handle or creates a lock object, store it only after a success.
     else if (call === "try") result = String(await lock.acquire(Number(argument)));
     else if (call === "unlock") await lock.release();
   } catch (error) {

@@ -16,6 +16,7 @@ while True:
         if call == "new":
             lock = Lock(client, argument)
         elif call == "try":
+            # If you get a handle or create a lock object here, store it only after a success.
             result = "true" if lock.acquire(int(argument)) else "false"
         elif call == "unlock":
             lock.release()

@@ -35,6 +35,10 @@
 // The lab calls the constructor in every run, so keep the client in a static field. All calls come from one thread. To
 // stop a watchdog, implement AutoCloseable: the lab calls close before it creates the next lock.
 //
+// With Redisson, copy the settings and the unlock method of the adapter RedissonLock to make runs repeatable. If you use its
+// watchdog, the TTL is a client setting (setLockWatchdogTimeout), so also copy prepareLease, which recreates the client when
+// the TTL changes.
+//
 // To try one of the lab's adapters, with Maven and JDK 17 or later:
 //
 //	(cd simulations/external/java && mvn compile dependency:copy-dependencies)
@@ -86,7 +90,7 @@
 // If all races run in real time, the judge tries neither other interleavings nor the general rules. Five fixed races then
 // replace the generated sequences of calls: failed-try, failed-unlock, try-after-loss, use-after-loss (with an "unlock"
 // after the loss) and two-ttls. They also replace them for a reentrant lock that ends its lease by its own clock. None of
-// them has a late request, a READONLY or OOM reply, or a long idle time.
+// them has a late request, a READONLY or OOM reply, a flushed script cache (NOSCRIPT), or a long idle time.
 //
 // In failed-try, one process holds the lock, and another calls "try" while all its requests are lost. If "lock" starts a
 // watchdog, the race calls that too. If a call is still retrying after ten seconds, the result lists the race as not run.
@@ -97,8 +101,9 @@
 // If a program has a watchdog, runs all its races in real time, or refuses a TTL of one second, the judge takes the first
 // of 1, 3 and 10 seconds with which the watchdog works. That means that the lock sets the expected lease, extends it
 // before seven eighths of it have passed, and sends at most 40 commands per second. If none works, it keeps one second,
-// as it does for a lock without a watchdog. It leaves out a TTL whose lease would be longer than ten seconds. The race
-// short-ttl always asks for less than a second. Each TTL is tried once, so a very busy machine can change the choice.
+// as it does for a lock without a watchdog. It leaves out a TTL whose lease would be longer than ten seconds. A longer
+// TTL makes the races take longer, and a pass doesn't cover shorter ones. The race short-ttl always asks for less than a
+// second, so refuse any TTL that your lock can't handle. Each TTL is tried once, so a very busy machine can change the choice.
 //
 // For any other program, the judge waits for a renewal only until a second after that short lease. It finds a slower
 // watchdog only if that sends a command during the simulation. One race is too short for this, so if make replay

@@ -1,6 +1,7 @@
 package peers
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,4 +29,17 @@ func TestAdapters(t *testing.T) {
 			}
 		}
 	}
+}
+
+// The manual prints this adapter, so it must pass without a remark about itself.
+func TestPrintedAdapter(t *testing.T) {
+	testlevel.Long(t)
+	lock := userlock.Lock{
+		Folder: "simulations/peers/adapters/testdata/redsync", Bounds: userlock.DefaultBounds(), Length: userlock.DefaultLength(), Offline: true,
+	}
+	judged, err := lock.Run(t.Context(), "../..", nil)
+	require.NoError(t, err)
+	c := judged.Conclude(lock)
+	require.Equal(t, verdict.Holds, c.Verdict, c.Compiler+c.Reason)
+	require.NotContains(t, strings.Join(c.Assumptions, " "), "TryLock waits")
 }

@@ -25,7 +25,7 @@
 // acquisition.
 //
 // Once a violation has shown two holders or an unprotected one, plain make judge skips the remaining explorations: see
-// Lock.StopsEarly.
+// Lock.StopsEarly. It continues if SHOW, FORMAT, PROMISES, ACTORS, EXPIRIES or FAULTS is set.
 //
 // General rules apply to every lock, and conventions are those of the stages. If the package does not define ErrNotHeld,
 // ErrHeld, ErrBusy, ErrInvalid or ErrLost, any error is accepted in its place. These checks change the verdict only if
@@ -36,7 +36,7 @@
 //
 // To learn the lease, the judge acquires the lock with two TTLs, and reads the TTL of the key. It accepts a constant (1 s
 // to 15 min), a margin, rounding to seconds, or a factor of up to 4, and judges the lock with that lease. Any other
-// difference, such as a wrong unit, breaks a promise.
+// difference, such as a wrong unit, breaks a promise, so shorten a longer constant lease for the test.
 //
 // # Verdicts
 //
@@ -113,7 +113,7 @@
 //   - In real time, the race lost-reply can be left not judged if the lock's first retry comes only after a whole lease.
 //   - In real time, the race failed-try catches a program that takes an error for an acquisition, unless it first retries
 //     for more than ten seconds. Programs receive a simulated network error as an error reply, so the judge also misses one
-//     that makes this mistake only after a connection error or a timeout.
+//     that makes this mistake only after a connection error or a timeout. Check that your lock returns those errors.
 //   - The judge doesn't notice if a reentrant call with a shorter TTL shortens the outer lease.
 //   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog. If the client resends an
 //     acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
@@ -140,7 +140,8 @@
 // The folder may have a go.mod, a go.work or a vendor folder, and needs none. The judge does not write into it, and uses
 // the network only to download missing modules. The go command ignores an adapter in testdata/judge, so the project's
 // go.mod need not require the lab. In place of New, the package can have a function Subject that returns a
-// [locks.Subject]; simulations/peers/adapters/acquire shows one for a lock that takes its lease in the constructor.
+// [locks.Subject]; simulations/peers/adapters/acquire shows one for a lock that takes its lease in the constructor. If
+// the lock has several keys with a TTL, set that Subject's Key to a function that returns the lock's own key for a name.
 //
 // The judge ends a lock if a call uses three seconds of CPU time (two minutes with REDIS_URL), or 1 GB of memory. Where a
 // lock waits for a random time, math/rand returns its largest value, so that runs are repeatable.

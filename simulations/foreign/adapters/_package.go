@@ -17,6 +17,7 @@ func New(client redis.UniversalClient, name string) *Holder {
 }
 
 func (h *Holder) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	// If you get a handle or create a lock object here, store it only after a success.
 	return h.lock.Acquire(ctx, ttl) // false, nil if another process holds the lock
 }
 

@@ -18,6 +18,7 @@ var labClient = redis.NewClient(&redis.Options{Addr: labAddress})
 func newLabLock(name string) labLock {
 	l := lock.New(labClient, name)
 	return labLock{
+		// If Try gets a handle or creates a lock object, store it only after a success.
 		Try:    func(ctx context.Context, ttl time.Duration) (bool, error) { return l.TryLock(ctx, ttl) },
 		Unlock: func(ctx context.Context) error { return l.Unlock(ctx) }, // also called without an acquisition
 
