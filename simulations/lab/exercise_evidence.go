@@ -3,6 +3,7 @@ package lab
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/cause"
@@ -117,17 +118,19 @@ func sales(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) []p
 	if shop, _ := shopcheck.ExerciseIn(e.Folder); shop.Own != nil {
 		decisive = shop.Own.Decisive
 	} else if f.Cause == cause.PausedWrite && j.Advice != "" { // the advice refers to these steps
-		decisive = aroundPause(f.Trace)
+		decisive = sellsTwice(f.Trace)
 	}
 	draw := func(lines int) string { return drawing.ShortRows(f.Trace, shopcheck.Columns, lines, decisive) }
 	return []part{timeline(draw, f.Run.Violation.Text, colours)}
 }
 
-// aroundPause selects what a paused process has read from the database, and its steps after the pause.
-func aroundPause(run trace.Trace) func(trace.Event) bool {
+// sellsTwice selects the reads of the stock and the commits, whose results have a number, and the writes of a paused
+// process, which have no result.
+func sellsTwice(run trace.Trace) func(trace.Event) bool {
 	return func(e trace.Event) bool {
-		pause := slices.IndexFunc(run, func(p trace.Event) bool { return p.Kind == trace.Stopped && p.Actor == e.Actor })
-		return e.Kind == trace.Stepped && pause >= 0 && (e.Command.Reply.Text != "" || e.At > run[pause].At)
+		paused := slices.ContainsFunc(run, func(p trace.Event) bool { return p.Kind == trace.Stopped && p.Actor == e.Actor })
+		result := e.Command.Reply.Text
+		return e.Kind == trace.Stepped && (strings.ContainsFunc(result, unicode.IsDigit) || paused && result == "")
 	}
 }
 

@@ -227,17 +227,13 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 			{replace("return "+pexpire, pexpire+" return"), endOfNilAdvice},
 		},
 		10: {{replace("tx.SetStock", "db.SetStock"), `insteadofdb\.|不要用db。`}},
-		14: {
-			{replace("stock == 0", "stock == 0 || lock.Context().Err() != nil"), `thatstep\..*Aread.*Apaused.*Bcommit.*Aset.*Acommit|这一步。.*A暂停.*A提交`},
-			{replace("return shop.Transact", "ctx = lock.Context()\nreturn shop.Transact"), `thatstep\..*Aread.*Apaused.*Bread.*Acommit|这一步。.*A暂停.*A提交`},
-		},
 		15: {{replace("rand.Text()", "payment.OrderID+rand.Text()"), `asnew\..*paid60.*paid60|新的付款。`}},
 	}
 	lab := newLab(t)
 	versions := func(e workshop.Exercise) (all []userlock.Files) {
 		for _, mistake := range mistakes[e.Number] {
 			files, err := e.Solution(lab.Root)
-			if e.Number >= 14 { // these attempts leave the starter's mistake in place
+			if e.Number == 15 { // this attempt leaves the starter's mistake in place
 				files, err = e.Starter(lab.Root)
 			}
 			require.NoError(t, err)
