@@ -96,6 +96,13 @@ func TestLessonsLinkToTheirExercises(t *testing.T) {
 	}
 }
 
+// A terminal shows only the text of a link.
+func TestLesson4PrintsThePathOfItsShortLock(t *testing.T) {
+	inBothLanguages(t, func(t *testing.T, lab testLab) {
+		require.Contains(t, lab.showLesson("4", ""), "simulations/internal/waiters/waking.go")
+	})
+}
+
 // inBothLanguages runs a test with a lab for each language.
 func inBothLanguages(t *testing.T, test func(t *testing.T, lab testLab)) {
 	t.Cleanup(func() { i18n.Use("") })

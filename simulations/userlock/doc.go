@@ -71,7 +71,8 @@
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //     That includes a watchdog that stops with Lock's context, which the judge cancels once Lock has returned.
-//   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock.
+//   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock. Renew every
+//     third of the TTL.
 //   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses a TTL below
 //     one second, a pass doesn't show that its watchdog keeps a lease of less than 10 s, and the result says so.
 //   - The race renewal-hangs catches a watchdog that reports a loss only after its renewal returns. It asks for a TTL of
