@@ -24,6 +24,7 @@ import (
 // B's lock. Run 1 pauses A before Unlock's first command, run 2 before its
 // second, and so on, until Unlock finishes without a pause.
 func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bool {
+	ctx := context.Background()
 	server := miniredis.RunT(t) // only FastForward advances its clock
 	connect := func() *redis.Client {
 		client := redis.NewClient(&redis.Options{Addr: server.Addr()})
@@ -31,7 +32,7 @@ func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bo
 		return client
 	}
 	acquires := func(lock redisLock) bool {
-		acquired, err := lock.TryLock(t.Context(), 10*time.Second)
+		acquired, err := lock.TryLock(ctx, 10*time.Second)
 		require.NoError(t, err, "TryLock failed. For a busy lock, it must return false, nil.")
 		return acquired
 	}
@@ -53,32 +54,33 @@ func pausedUnlockDeletes(t *testing.T, newLock func(*redis.Client) redisLock) bo
 				t.Logf("  A is paused for 11s, before %s.", command)
 				server.FastForward(11 * time.Second)
 				// Unlock may be on another goroutine, where require doesn't work.
-				acquiredByB, _ = b.TryLock(t.Context(), 10*time.Second)
+				acquiredByB, _ = b.TryLock(ctx, 10*time.Second)
 			}
 		}))
-		err := a.Unlock(t.Context()) // after a pause, an error is fine
+		err := a.Unlock(ctx) // after a pause, an error is fine
 
 		if commands < run { // every pause has been tried
 			require.True(t, acquires(c), "Unlock doesn't release the lock (error: %v).", err)
 			require.NotZero(t, commands, "The test can't pause Unlock. Use the given client, not a copy.")
 			t.Log("  A finishes without a pause. The lock is free.")
-			_ = c.Unlock(t.Context())
+			_ = c.Unlock(ctx)
 			return false
 		}
 		require.True(t, acquiredByB, "The lock doesn't expire within 11s. Give it a TTL of 10s.")
 		t.Log("  A's 10s lease expires. B acquires the lock.")
 		if acquires(c) {
 			t.Log("  BUG: A resumes and deletes B's lock. C gets in too.")
-			_ = c.Unlock(t.Context())
-			_ = b.Unlock(t.Context())
+			_ = c.Unlock(ctx)
+			_ = b.Unlock(ctx)
 			return true
 		}
 		t.Log("  A resumes. B keeps its lock, so C is refused.")
-		_ = b.Unlock(t.Context())
+		_ = b.Unlock(ctx)
 	}
 }
 
 // redisLock is what this test needs. Wrap your lock if its methods differ.
+// TryLock must not wait: for a busy lock, it returns false, nil at once.
 type redisLock interface {
 	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 	Unlock(ctx context.Context) error

@@ -24,6 +24,7 @@ import (
 // whether that deletes B's lock. No pause is needed: as in article 1, it is
 // enough for the work to take longer than the lease.
 func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
+	ctx := context.Background()
 	server := miniredis.RunT(t) // only FastForward advances its clock
 	connect := func() *redis.Client {
 		client := redis.NewClient(&redis.Options{Addr: server.Addr()})
@@ -31,7 +32,7 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 		return client
 	}
 	acquires := func(lock locker) bool {
-		acquired, err := lock.TryLock(t.Context(), 10*time.Second)
+		acquired, err := lock.TryLock(ctx, 10*time.Second)
 		require.NoError(t, err, "TryLock failed. For a busy lock, it must return false, nil.")
 		return acquired
 	}
@@ -48,24 +49,25 @@ func lateUnlockDeletes(t *testing.T, newLock func(*redis.Client) locker) bool {
 	t.Log("A's lease has expired. B acquires the lock.")
 
 	t.Log("A finishes and calls Unlock.")
-	_ = a.Unlock(t.Context()) // a correct lock may or may not return an error
+	_ = a.Unlock(ctx) // a correct lock may or may not return an error
 	if acquires(c) {
 		t.Log("BUG: A deleted B's lock, so C gets in too.")
-		_ = c.Unlock(t.Context())
-		_ = b.Unlock(t.Context())
+		_ = c.Unlock(ctx)
+		_ = b.Unlock(ctx)
 		return true
 	}
 	t.Log("B still holds the lock, so C is refused.")
 
 	// An Unlock that never deletes anything would also get this far.
-	err := b.Unlock(t.Context())
+	err := b.Unlock(ctx)
 	require.True(t, acquires(c), "Unlock doesn't release the lock (error: %v).", err)
 	t.Log("B unlocks, and only then does C get in.")
-	_ = c.Unlock(t.Context())
+	_ = c.Unlock(ctx)
 	return false
 }
 
 // locker is what this test needs. Wrap your lock if its methods differ.
+// TryLock must not wait: for a busy lock, it returns false, nil at once.
 type locker interface {
 	TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 	Unlock(ctx context.Context) error
