@@ -26,6 +26,7 @@ func (rt *ruleTest) tryWhileHeld(p *process, ttl time.Duration, what string) (bo
 	if taken && rt.observed == cause.TryLockWaits {
 		waited := rt.failure(what, "false", i18n.Text("true, after it had waited for the lease to expire"))
 		_ = p.Unlock(rt.ctx)
+		rt.transcript.clear()
 		if rt.entersBusyLock() {
 			rt.admitted, rt.observed = true, ""
 			rt.fail("TryLock while another process keeps the lock busy", "false", "true")

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -76,6 +77,7 @@ func TestTryLockThatWaitsIsASecondHolderOnlyIfItEntersAHeldLock(t *testing.T) {
 						broken, failure := firstBroken(t, lock.subject(), rule)
 						require.Equal(t, lock.then != "gives up", failure.Admitted, "%s: %s\n%s", rule, failure, failure.Calls)
 						require.Equal(t, broken != "" && !failure.Admitted, failure.Cause == cause.TryLockWaits, "%s: %s", rule, failure)
+						require.LessOrEqual(t, strings.Count(failure.Calls, "TryLock(1s) = true"), 1, "a rightful success isn't evidence:\n%s", failure.Calls)
 					}
 				})
 			}
