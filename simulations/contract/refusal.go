@@ -21,34 +21,42 @@ func (rt *ruleTest) tryWhileHeld(p *process, ttl time.Duration, what string) (bo
 	start := time.Now()
 	taken, err := p.TryLock(rt.ctx, ttl)
 	if time.Since(start) > promptly && time.Now().After(rt.heldUntil) {
-		rt.observed = cause.TryLockWaits
+		rt.observed = cause.TryLockWaits // also for the rule's later calls, which find the lease expired
 	}
 	if taken && rt.observed == cause.TryLockWaits {
 		waited := rt.failure(what, "false", i18n.Text("true, after it had waited for the lease to expire"))
 		_ = p.Unlock(rt.ctx)
 		rt.transcript.clear()
-		if rt.entersBusyLock() {
-			rt.admitted, rt.observed = true, ""
-			rt.fail("TryLock while another process keeps the lock busy", "false", "true")
+		if got := rt.tryBusyLock(); got != "" {
+			rt.admitted, rt.observed = true, cause.BreaksIn
+			rt.fail("TryLock while another process keeps the lock busy", "false", got)
 		}
 		rt.failWith(waited)
 	}
 	return taken, err
 }
 
-// entersBusyLock shows what TryLock does when it runs out of retries. For up to a minute, a holder releases the lock
-// and acquires it again before each lease can expire. The result is true if a waiter's TryLock succeeds all the same.
-func (rt *ruleTest) entersBusyLock() bool {
+// tryBusyLock shows what TryLock does when it runs out of retries, which can take longer than any lease in a race or a
+// sequence. For up to a minute, a holder releases the lock and acquires it again before each lease can expire. The result
+// describes a waiter's TryLock that breaks in all the same; "": it doesn't.
+func (rt *ruleTest) tryBusyLock() string {
 	holder, waiter := rt.process(), rt.process()
 	if held, _ := holder.TryLock(rt.ctx, longLease); !held {
-		return false
+		return ""
 	}
+	hasKey := rt.remaining() != noKey
 	var taken bool
 	done := async(func() (err error) { taken, err = waiter.TryLock(rt.ctx, briefLease); return err })
 	for end := time.Now().Add(time.Minute); time.Now().Before(end); {
 		select {
 		case <-done:
-			return taken
+			if taken {
+				return "true"
+			}
+			if hasKey && rt.remaining() == noKey {
+				return i18n.Text("false, after it had deleted the holder's key")
+			}
+			return ""
 		case <-time.After(rt.sureLease(longLease)):
 		}
 		nextAttempt := waiter.wire.Hold() // it must not arrive while the lock is free
@@ -61,7 +69,7 @@ func (rt *ruleTest) entersBusyLock() bool {
 	}
 	_ = holder.Unlock(rt.ctx)
 	<-done
-	return false
+	return ""
 }
 
 // sureLease returns for how long a new holder certainly has the lock. A key may outlast the TTL and yet be taken over.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/course"
 	"redislocklab/simulations/internal/races"
 	"redislocklab/simulations/judge"
@@ -26,6 +27,9 @@ func (c Conclusion) Solution(violation Finding) (solution string) {
 
 // lackedStage finds the solution from the violation's run, and from the races in which the lock breaks in the same way.
 func (c Conclusion) lackedStage(violation Finding) (solution string) {
+	if violation.Cause == cause.BreaksIn { // no stage's TryLock retries
+		return ""
+	}
 	if violation.Admitted { // a rule has no conflict, and lets no lease end
 		return cmp.Or(solutionByRule[violation.RuleName], "1")
 	}

@@ -204,9 +204,9 @@ func (c Conclusion) assumptions() []string {
 		sentences = append(sentences, i18n.Text("Callers use Lock for long work, because TryLock starts no watchdog."))
 	}
 	sentences = append(sentences, c.reentry()...)
-	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.Cause == cause.TryLockWaits }) {
+	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.Cause == cause.TryLockWaits && !f.Convention }) {
 		sentences = append(sentences, i18n.Text("Callers know that TryLock waits while the lock is held, instead of returning false at once. "+
-			"If that isn't intended, turn off its retries."))
+			"If that isn't intended, turn off its retries. The judge follows them for at most a minute."))
 	}
 	if c.BoundToContext {
 		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because cancelling it stops the watchdog."))
