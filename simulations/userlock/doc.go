@@ -36,7 +36,7 @@
 //
 // To learn the lease, the judge acquires the lock with two TTLs, and reads the TTL of the key. It accepts a constant (1 s
 // to 15 min), a margin, rounding to seconds, or a factor of up to 4, and judges the lock with that lease. Any other
-// difference, such as a wrong unit, breaks a promise, so shorten a longer constant lease for the test.
+// difference, such as a wrong unit, breaks a promise. If a constant lease exceeds 15 minutes, shorten it for the test.
 //
 // # Verdicts
 //

@@ -23,12 +23,14 @@ func (f Finding) remarkOnState() string {
 		return i18n.Text("The holder tried to acquire the lock again and was refused, and after that its Unlock no longer released the key. " +
 			"In the lock and in its adapter, store a new token, handle or lock object only after a success.")
 	case f.Cause == cause.PanicInContext:
-		return i18n.Text("The judge also calls Context while no lock is held, so it needs a nil check. Return a cancelled context in that case.")
+		return i18n.Text("The judge also calls Context while no lock is held, so Context needs a nil check. Return a cancelled context in that case.")
+	case slices.ContainsFunc(release, func(e trace.Event) bool { return hasErrorReply(e) || e.Error == trace.GaveUp }):
+		return "" // the run shows the cause
 	case f.Cause == cause.SilentUnlock, failed && release.Commands() == 0:
 		return i18n.Text("Unlock sent no command, so the lock or its adapter trusted its own state and released nothing. " +
 			"Check that every acquisition stores the token or handle that Unlock needs.")
-	case failed && !slices.ContainsFunc(release, hasErrorReply):
-		return i18n.Text("Unlock reached Redis, but the key is still there. Compare the key and the token that Unlock uses with those of the acquisition.")
+	case failed:
+		return i18n.Text("The key is still there after Unlock. Compare the key and the token that Unlock uses with those of the acquisition.")
 	}
 	return ""
 }

@@ -44,6 +44,11 @@ func (l *handleLock) Unlock(ctx context.Context) error {
 	if l.token == "" || l.released && l.slip == "releases only once" {
 		return errors.New("not held")
 	}
+	if l.slip == "unlocks with a cancelled context" {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithCancel(ctx)
+		cancel()
+	}
 	key := l.key
 	if l.slip == "releases another key" {
 		key += "!"
@@ -107,6 +112,7 @@ func TestASlipInTheStateIsNamed(t *testing.T) {
 		// These runs look similar, but have other causes.
 		{"ignores the reply", "simultaneous", "", "^$", true},
 		{"", "lost-reply", "", "^$", true},
+		{"unlocks with a cancelled context", "misdelete", "", "^$", false},
 	} {
 		t.Run(test.slip+" "+test.race+test.schedule, func(t *testing.T) {
 			s := sessionFor(t, "")
