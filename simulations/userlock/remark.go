@@ -47,7 +47,7 @@ func (f Finding) Remark() string {
 			"Callers do not retry Unlock, so it must stop the watchdog even if the release fails.")
 	}
 	if f.Cause == cause.PanicUnacquired && f.Rule == "" {
-		return i18n.Text("The judge also calls Unlock after a failed attempt. An adapter that keeps a handle needs a nil check there.")
+		return i18n.Text("The judge also calls Unlock while no lock is held. An adapter that keeps a handle needs a nil check there.")
 	}
 	if remark := f.remarkOnState(); remark != "" {
 		return remark
