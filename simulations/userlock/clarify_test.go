@@ -28,7 +28,7 @@ func TestReleaseThatNeedsTheContextOfLock(t *testing.T) {
 		advice := strings.Join(c.Guidance, " ")
 		require.Equal(t, needsContext, c.Violations[0].Cause == cause.NeedsWaitContext, lock)
 		require.Equal(t, needsContext, strings.Contains(advice, "context.WithoutCancel"), lock)
-		require.Equal(t, needsContext, !strings.Contains(advice, "only if Unlock releases it"), lock)
+		require.Equal(t, needsContext, !strings.Contains(advice, "need an Unlock that releases the lock"), lock)
 	}
 	fixed := "waits; watchdog; retries with the stored context; releases with the stored context; detaches the context"
 	require.Equal(t, verdict.Holds, resultOf(t, fixed, "work-after-wait", "").Verdict, "the advice works")

@@ -169,7 +169,7 @@ func TestProgramAdapter(t *testing.T) {
 			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("return l.Unlock(ctx)", "go lock.Fail(); select {}")}},
 		"a panic in newLabLock": {want: verdict.NotJudged, reason: "the adapter fails at", files: map[string]string{"lock/lock.go": correct,
 			"lock/more_lock.go": failing, "lock/lab adapter.go": adapter("l := ", "lock.Fail(); l := ")}},
-		"a compiler error": {want: verdict.NotJudged, reason: "lock/lab adapter.go:22", files: map[string]string{"lock/lock.go": correct,
+		"a compiler error": {want: verdict.NotJudged, reason: "lock/lab adapter.go:23", files: map[string]string{"lock/lock.go": correct,
 			"lock/lab adapter.go": adapter("l.Unlock", "l.Release")}},
 		"a complete program": {want: verdict.NotJudged, reason: "its last output: complete", files: map[string]string{
 			"lock/lab adapter.go": "package main\n\nfunc main() { println(\"complete\") }\n"}},
