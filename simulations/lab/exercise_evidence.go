@@ -3,7 +3,6 @@ package lab
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"redislocklab/simulations/drawing"
 	"redislocklab/simulations/internal/cause"
@@ -118,20 +117,10 @@ func sales(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) []p
 	if shop, _ := shopcheck.ExerciseIn(e.Folder); shop.Own != nil {
 		decisive = shop.Own.Decisive
 	} else if f.Cause == cause.PausedWrite && j.Advice != "" { // the advice refers to these steps
-		decisive = sellsTwice(f.Trace)
+		decisive = shopcheck.SellsTwice(f.Trace)
 	}
 	draw := func(lines int) string { return drawing.ShortRows(f.Trace, shopcheck.Columns, lines, decisive) }
 	return []part{timeline(draw, f.Run.Violation.Text, colours)}
-}
-
-// sellsTwice selects the reads of the stock and the commits, whose results have a number, and the writes of a paused
-// process, which have no result.
-func sellsTwice(run trace.Trace) func(trace.Event) bool {
-	return func(e trace.Event) bool {
-		paused := slices.ContainsFunc(run, func(p trace.Event) bool { return p.Kind == trace.Stopped && p.Actor == e.Actor })
-		result := e.Command.Reply.Text
-		return e.Kind == trace.Stepped && (strings.ContainsFunc(result, unicode.IsDigit) || paused && result == "")
-	}
 }
 
 // timeline is a drawing with the sentences below it. These can quote a long error, and then get a third of the lines.

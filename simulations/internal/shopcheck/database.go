@@ -110,7 +110,7 @@ func (s session) Transaction(ctx context.Context, work func(shop.GuardedTx) erro
 	default:
 		rollBack = false // a late commit keeps its rows locked
 		ready := time.Now()
-		err = s.send(ctx, i18n.Text("commit"), true, func() { appcheck.StepResult(ctx, end(true)) }, func() { end(false) })
+		err = s.send(ctx, i18n.Text(commitStep), true, func() { appcheck.StepResult(ctx, end(true)) }, func() { end(false) })
 		s.db.notePause(ready)
 	}
 	return err

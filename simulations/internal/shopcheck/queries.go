@@ -2,6 +2,7 @@ package shopcheck
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"redislocklab/simulations/internal/appcheck"
@@ -11,7 +12,7 @@ import (
 )
 
 func (s session) Stock(ctx context.Context) (stock int, err error) {
-	_, err = s.execute(ctx, statement{description: i18n.Text("read the stock"), apply: func(tx *transaction) any {
+	_, err = s.execute(ctx, statement{description: i18n.Text(readStep), apply: func(tx *transaction) any {
 		stock = s.db.rowIn(tx).stock
 		return stock
 	}})
@@ -20,7 +21,7 @@ func (s session) Stock(ctx context.Context) (stock int, err error) {
 
 func (s session) StockWithVersion(ctx context.Context) (int, int64, error) {
 	var row stockRow
-	_, err := s.execute(ctx, statement{description: i18n.Text("read the stock"), apply: func(tx *transaction) any {
+	_, err := s.execute(ctx, statement{description: i18n.Text(readStep), apply: func(tx *transaction) any {
 		row = s.db.rowIn(tx)
 		return i18n.Sprintf("%d, version %d", row.stock, row.version)
 	}})
@@ -127,6 +128,18 @@ func (s session) workSlowly(ctx context.Context) {
 
 // WorkStep describes the step with which a process begins its slow work.
 func WorkStep(d time.Duration) string { return i18n.Sprintf("work for %s", trace.Seconds(d)) }
+
+const readStep, commitStep = "read the stock", "commit"
+
+// SellsTwice selects the steps of a run that show how a pause has led to a second sale: the reads of the stock, the commits,
+// and the writes of the paused process, which have no result.
+func SellsTwice(run trace.Trace) func(trace.Event) bool {
+	return func(e trace.Event) bool {
+		paused := slices.ContainsFunc(run, func(p trace.Event) bool { return p.Kind == trace.Stopped && p.Actor == e.Actor })
+		pausedWrite := paused && e.Command.Reply.Text == ""
+		return e.Kind == trace.Stepped && (e.Call == i18n.Text(readStep) || e.Call == i18n.Text(commitStep) || pausedWrite)
+	}
+}
 
 // Plain hides the conditional writes of a database, also from a type assertion.
 func Plain(db shop.GuardedDB) shop.DB { return plainDB{db, db} }
