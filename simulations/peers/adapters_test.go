@@ -31,7 +31,7 @@ func TestAdapters(t *testing.T) {
 	}
 }
 
-// The manual prints this adapter, so it must pass without a remark about itself.
+// The manual prints this adapter, so it must pass, and its TryLock must not wait.
 func TestPrintedAdapter(t *testing.T) {
 	testlevel.Long(t)
 	lock := userlock.Lock{
