@@ -149,6 +149,14 @@ func TestRulesText(t *testing.T) {
 	golden.Require(t, "rules", rulesText(rules, false)+"\n"+rulesText(rules, true))
 }
 
+// The assumptions of the pass already say that TryLock waits.
+func TestAPassDoesNotListTheRulesThatAWaitingTryLockBreaks(t *testing.T) {
+	rule := userlock.Finding{Verdict: verdict.Broken, Rule: "TryLock returns false."}
+	require.Contains(t, rulesNotKept([]userlock.Finding{rule}), "TryLock")
+	rule.Cause = cause.TryLockWaits
+	require.Empty(t, rulesNotKept([]userlock.Finding{rule}))
+}
+
 // results returns one result of each kind, without a run of the judge.
 func results() []userlock.Judged {
 	promises := []judge.Invariant{judge.OwnerOnly, judge.NoOrphan}

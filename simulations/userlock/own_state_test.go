@@ -126,6 +126,12 @@ func TestASlipInTheStateIsNamed(t *testing.T) {
 	}
 }
 
+func TestARefusalIsNotBlamedForAReleaseThatWasLost(t *testing.T) {
+	found := resultOf(t, "watchdog; stops after the release; never stops after an error", "", "Seq:a1.try,a1.try,a1.unlock-lost")
+	require.Equal(t, verdict.Broken, found.Verdict, found.Run)
+	require.NotEqual(t, cause.RefusalForgets, found.Cause, found.Run)
+}
+
 // keepsToken forgets its token only after a release that has deleted the key.
 type keepsToken struct{ handleWaiter }
 
