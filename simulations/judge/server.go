@@ -36,6 +36,7 @@ type node struct {
 	start time.Time // of the run
 
 	key        keyState
+	latest     keyState           // has been read, but not yet compared with key
 	owner      *Holder            // of the key; nil if there is none
 	ownerParts map[string]string  // the parts of the key that identify its owner
 	owners     map[string]*Holder // of every value that the key has had
