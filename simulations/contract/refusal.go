@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"context"
 	"time"
 
 	"redislocklab/simulations/internal/cause"
@@ -26,28 +27,48 @@ func (rt *ruleTest) tryWhileHeld(p *process, ttl time.Duration, what string) (bo
 	if taken && rt.observed == cause.TryLockWaits {
 		waited := rt.failure(what, "false", i18n.Text("true, after it had waited for the lease to expire"))
 		_ = p.Unlock(rt.ctx)
-		rt.transcript.clear()
-		if got := rt.tryBusyLock(); got != "" {
-			rt.admitted, rt.observed = true, cause.BreaksIn
-			rt.fail("TryLock while another process keeps the lock busy", "false", got)
-		}
+		rt.mustNotBreakIn(rt.ctx, rt.process(), rt.process())
+		rt.mustNotBreakInAtDeadline(rt.process(), rt.process())
 		rt.failWith(waited)
 	}
 	return taken, err
 }
 
-// tryBusyLock shows what TryLock does when it runs out of retries, which can take longer than any lease in a race or a
-// sequence. For up to a minute, a holder releases the lock and acquires it again before each lease can expire. The result
+// mustNotBreakIn checks that the waiter's TryLock respects a lock that stays busy. The lock is free before and afterwards.
+func (rt *ruleTest) mustNotBreakIn(ctx context.Context, holder, waiter *process) {
+	rt.transcript.clear()
+	what := "TryLock while another process keeps the lock busy"
+	if _, limited := ctx.Deadline(); limited {
+		what = i18n.Mark("TryLock whose deadline passes while the lock is held")
+	}
+	if got := rt.tryBusyLock(ctx, holder, waiter); got != "" {
+		rt.admitted, rt.observed = true, cause.BreaksIn
+		rt.fail(what, "false", got)
+	}
+}
+
+// mustNotBreakInAtDeadline is mustNotBreakIn with a deadline that passes even during a few retries. It doesn't replace the
+// check without a deadline, because a lock may have a timeout of its own only then.
+func (rt *ruleTest) mustNotBreakInAtDeadline(holder, waiter *process) {
+	ctx, cancel := context.WithTimeout(rt.ctx, promptly+apart)
+	defer cancel()
+	rt.mustNotBreakIn(ctx, holder, waiter)
+}
+
+// busyTime is how long tryBusyLock keeps the lock busy. The result and go doc of package userlock name it.
+const busyTime = 2 * time.Minute
+
+// tryBusyLock shows what TryLock does when it stops retrying, which can take longer than any lease in a race or a
+// sequence. For up to busyTime, the holder releases the lock and acquires it again before each lease can expire. The result
 // describes a waiter's TryLock that breaks in all the same; "": it doesn't.
-func (rt *ruleTest) tryBusyLock() string {
-	holder, waiter := rt.process(), rt.process()
+func (rt *ruleTest) tryBusyLock(ctx context.Context, holder, waiter *process) string {
 	if held, _ := holder.TryLock(rt.ctx, longLease); !held {
 		return ""
 	}
 	hasKey := rt.remaining() != noKey
 	var taken bool
-	done := async(func() (err error) { taken, err = waiter.TryLock(rt.ctx, briefLease); return err })
-	for end := time.Now().Add(time.Minute); time.Now().Before(end); {
+	done := async(func() (err error) { taken, err = waiter.TryLock(ctx, briefLease); return err })
+	for end := time.Now().Add(busyTime); time.Now().Before(end); {
 		select {
 		case <-done:
 			if taken {
@@ -56,6 +77,7 @@ func (rt *ruleTest) tryBusyLock() string {
 			if hasKey && rt.remaining() == noKey {
 				return i18n.Text("false, after it had deleted the holder's key")
 			}
+			_ = holder.Unlock(rt.ctx)
 			return ""
 		case <-time.After(rt.sureLease(longLease)):
 		}
@@ -69,6 +91,9 @@ func (rt *ruleTest) tryBusyLock() string {
 	}
 	_ = holder.Unlock(rt.ctx)
 	<-done
+	if taken {
+		_ = waiter.Unlock(rt.ctx)
+	}
 	return ""
 }
 

@@ -39,7 +39,7 @@ func (r retries) subject() locks.Subject {
 		Lease: func(ttl time.Duration) time.Duration { return cmp.Or(r.lease, ttl) },
 		New: func(client redis.UniversalClient, name string) locks.Locker {
 			lock := stage.New(client, name)
-			time.AfterFunc(2*time.Minute, func() { _ = lock.Unlock(context.Background()) }) // a rule that fails leaves the watchdog running
+			time.AfterFunc(5*time.Minute, func() { _ = lock.Unlock(context.Background()) }) // a rule that fails leaves the watchdog running
 			return retrier{lock, r, client, stage.KeyOf(name)}
 		},
 	}
@@ -112,4 +112,51 @@ func TestTryLockThatWaitsForItsOwnLeaseIsNotReentrant(t *testing.T) {
 	}
 	_, failure := firstBroken(t, subject, "a shared lock")
 	require.Equal(t, cause.TryLockWaits, failure.Cause, failure)
+}
+
+// impatient retries until its limit or until its context is done, and breaks in for only one of these reasons.
+type impatient struct {
+	retrier
+	when string // "at the deadline", "at its limit" or "at its default timeout"
+}
+
+func (l impatient) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	end := time.Now().Add(l.limit)
+	if deadline, limited := ctx.Deadline(); limited && l.when == "at its default timeout" {
+		end = deadline
+	}
+	for ; ctx.Err() == nil && time.Now().Before(end); time.Sleep(317 * time.Millisecond) {
+		if taken, err := l.Locker.TryLock(ctx, ttl); taken || err != nil {
+			return taken, err
+		}
+	}
+	if expired := ctx.Err() != nil; expired != (l.when == "at the deadline") {
+		return false, ctx.Err()
+	}
+	l.limit = 0
+	return l.retrier.TryLock(context.WithoutCancel(ctx), ttl)
+}
+
+func TestTryLockMustNotBreakInWhenItStopsWaiting(t *testing.T) {
+	for when, limits := range map[string][]time.Duration{
+		"at the deadline":        {time.Second, 40 * time.Second, time.Hour},
+		"at its limit":           {110 * time.Second},
+		"at its default timeout": {40 * time.Second},
+	} {
+		for _, limit := range limits {
+			for _, then := range []string{"gives up", "forces", "goes ahead"} {
+				t.Run(fmt.Sprint(then, " ", when, " ", limit), func(t *testing.T) {
+					subject := retries{stage: 3, limit: limit, then: then}.subject()
+					create := subject.New
+					subject.New = func(client redis.UniversalClient, name string) locks.Locker {
+						return impatient{create(client, name).(retrier), when}
+					}
+					_, failure := firstBroken(t, subject, "false while another process holds it")
+					require.Equal(t, then != "gives up", failure.Admitted, "%s\n%s", failure, failure.Calls)
+					require.Equal(t, failure.Admitted, failure.Cause == cause.BreaksIn)
+					require.Equal(t, failure.Admitted && when == "at the deadline", strings.Contains(failure.What, "deadline"))
+				})
+			}
+		}
+	}
 }

@@ -206,7 +206,7 @@ func (c Conclusion) assumptions() []string {
 	sentences = append(sentences, c.reentry()...)
 	if slices.ContainsFunc(c.Rules, func(f Finding) bool { return f.Cause == cause.TryLockWaits && !f.Convention }) {
 		sentences = append(sentences, i18n.Text("Callers know that TryLock waits while the lock is held, instead of returning false at once. "+
-			"If that isn't intended, turn off its retries. The judge tests only the first minute of such a wait."))
+			"If that isn't intended, turn off its retries. The judge tests only the first two minutes of such a wait."))
 	}
 	if c.BoundToContext {
 		sentences = append(sentences, i18n.Text("The context passed to TryLock lasts until Unlock, because cancelling it stops the watchdog."))

@@ -104,7 +104,7 @@ const (
 	Busy             Cause = "busy"               // a call has returned ErrBusy, and the rule expects another result
 	Reentrant        Cause = "reentrant"          // the holder has acquired the lock again
 	TryLockWaits     Cause = "trylock-waits"      // TryLock does not return at once while the lock is held
-	BreaksIn         Cause = "breaks-in"          // TryLock disregards the holder once it has run out of retries
+	BreaksIn         Cause = "breaks-in"          // TryLock disregards the holder once it stops retrying
 	SlowUnlock       Cause = "slow-unlock"        // Unlock waits for the next renewal
 	LateCancel       Cause = "late-cancel"        // renewals fail at once, and Context outlasts the lease
 	NoRenewal        Cause = "no-renewal"         // the holder has sent nothing since it acquired the lock
