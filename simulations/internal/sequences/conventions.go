@@ -150,6 +150,6 @@ func (r *run) learnTerms(m method) {
 		return
 	}
 	r.sleep(3 * found.lease)
-	found.renews = !r.witnessAcquires(a.name) && !r.over
+	found.renews = !r.witnessAcquires(a.name) && (!r.over || r.retrying)
 	r.conventions.terms[m] = found
 }

@@ -3,12 +3,15 @@ package sequences
 import (
 	"context"
 	"fmt"
+	"slices"
+	"strings"
 	"testing/synctest"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/bubble"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/judge"
@@ -177,14 +180,15 @@ func (o *lockObject) unlock(ctx context.Context) error {
 
 // await returns the result of a call. If there is none, the run is over.
 func (r *run) await(o *lockObject, m method, done <-chan result) (got result) {
+	limit := patience * max(r.longestLease, m.ttl())
 	select {
 	case got = <-done:
-	case <-time.After(patience * max(r.longestLease, m.ttl())):
+	case <-time.After(limit):
 		synctest.Wait() // a timer of the lock can end at the same instant, and comes first in every run
 		select {
 		case got = <-done:
 		default:
-			r.neverReturns(o, m)
+			r.neverReturns(o, m, limit)
 		}
 	}
 	if !got.returned {
@@ -200,8 +204,8 @@ func (r *run) await(o *lockObject, m method, done <-chan result) (got result) {
 }
 
 // neverReturns ends the run. A lock may block like a mutex while its own process holds the name.
-func (r *run) neverReturns(o *lockObject, m method) {
-	r.over = true
+func (r *run) neverReturns(o *lockObject, m method, waited time.Duration) {
+	r.over, r.retrying = true, r.retriesForHeldLock(o, waited)
 	for _, holder := range r.all {
 		if holder.process == o.process && holder.name == o.name && holder.unreleased > 0 && m != unlock {
 			return
@@ -210,8 +214,25 @@ func (r *run) neverReturns(o *lockObject, m method) {
 	call := o.label + "." + m.String()
 	r.locked(func() { r.record(nil, trace.Event{Kind: trace.Busy, Actor: o.process.name, Call: call}) })
 	v := violation{severity: fails, promise: judge.Sound, conflict: trace.EndlessCall, object: o, text: i18n.Sprintf("%s does not return", call)}
+	inUse := slices.ContainsFunc(r.all, func(holder *lockObject) bool { return holder.name == o.name && holder.unpaired > 0 })
 	if m == waitingLock {
 		v.severity, v.promise, v.conflict = blocked, judge.BoundedWait, trace.StillWaiting
+	} else if m != unlock && r.retrying && inUse { // the call may still return, so the run proves nothing
+		v.severity, v.cause = unjudged, cause.TryLockWaits
+		v.text = i18n.Text("TryLock is still retrying for a lock that another process keeps renewing")
 	}
 	r.violate(v)
+}
+
+// retriesForHeldLock reports whether the lock is still in Redis, and an object's process has asked for it in the second half
+// of its wait.
+func (r *run) retriesForHeldLock(o *lockObject, waited time.Duration) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	held := o.name.owner != nil || !r.conventions.keyShows && len(r.server.Keys()) > 0
+	halfway := time.Since(r.began) - waited/2
+	namesLock := func(arg string) bool { return arg == o.name.key || strings.Contains(arg, o.name.text) }
+	return held && slices.ContainsFunc(r.log.entries, func(e entry) bool {
+		return e.Actor == o.process.name && e.At > halfway && slices.ContainsFunc(e.Command.Args, namesLock)
+	})
 }

@@ -25,7 +25,7 @@ const (
 	harmless
 )
 
-// violation is a broken rule.
+// violation is a broken rule or, with the severity unjudged, one that the run could not check.
 type violation struct {
 	severity severity
 	promise  judge.Invariant
@@ -90,6 +90,8 @@ func (o outcome) report() verdict.Report {
 	report, shown := verdict.Report{Verdict: verdict.Holds}, violation{object: r.objects[firstObject], event: len(r.log.entries)}
 	if o.ending != nil {
 		report = *o.ending
+	} else if o.severity == unjudged {
+		report = verdict.Report{Verdict: verdict.NotJudged, Cause: r.worst.cause, Reason: r.worst.text}
 	} else if r.worst != nil {
 		shown = *r.worst
 		report.Verdict, report.Violation = verdict.Broken, judge.Violation{Invariant: shown.promise, Text: shown.text}

@@ -32,6 +32,7 @@ type run struct {
 	witness   *process   // asks whether a lock is free
 	witnesses int        // objects of that process
 	over      bool       // no more calls are made
+	retrying  bool       // the last call has not returned, and is still retrying for a lock that is held
 	closed    atomic.Bool
 	wire      bubblesync.Mutex // lets a command be recorded before those that it causes, by a message for example
 

@@ -45,6 +45,8 @@
 // A sequence has up to four steps and at most one fault, which is in process A; with FAULTS=0, it has none. Of those with
 // four steps, only some are tried, with at most two unusual things, such as a fault and a second object. The judge stops
 // after 80,000 commands, and names the length that it has reached. A lock that polls is slowed to 20 commands per lease.
+// A call must return within ten leases. If TryLock is still retrying by then, for a lock that a watchdog keeps, the
+// sequence is not judged.
 //
 // The steps unlock-resent, -readonly, -oom and noscript only follow ordinary calls of a1 and b1. The first is only tried
 // with a client that resends, and the last with a lock that sends EVALSHA. An Unlock that gets NOSCRIPT must reload the
