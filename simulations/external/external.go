@@ -67,6 +67,10 @@
 // connection, because many clients would otherwise resend the command after a random time. Only the race "resent" breaks
 // the connection, and a lock passes it if its client never resends.
 //
+// If the previous request of the same call got no reply, PING fails too, so a lock that goes ahead when Redis seems to be
+// down is BROKEN. Up to four more PINGs fail, except on a new connection. The judge misses a lock that needs more failures
+// before it goes ahead, or that asks with another command that the lab answers, such as INFO.
+//
 // Unlike Redis, the simulated server sorts the fields of a hash, and words errors differently. It rejects invalid options
 // after MULTI at once, and returns scores in a transaction as text. Its Lua keeps more than 14 digits when it
 // concatenates a number, and may not read 2e3.

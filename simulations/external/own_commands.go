@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
@@ -107,12 +108,33 @@ func (c *connection) ping(args []string) any {
 	switch {
 	case len(args) > 1:
 		return wrongArguments("ping")
+	case c.process.inCall.Load() && c.process.outage.Load().failsPing(c):
+		return errors.New("ERR Redis is unreachable")
 	case c.version == 2 && c.isSubscribed():
 		return []any{"pong", strings.Join(args, "")}
 	case len(args) == 1:
 		return args[0]
 	}
 	return status("PONG")
+}
+
+// outage follows a request that got no reply, and lasts until the next request or call. The lab answers PING itself,
+// but must not tell a lock that Redis is up then.
+type outage struct {
+	newestConnection int64 // its id, when the request failed
+	pings            atomic.Int32
+}
+
+// failsPing counts a PING and reports whether it fails; o may be nil. The first one always does. After that, a new
+// connection works, so that a pool can replace one that failed its health check. The others recover after a few more,
+// because a lock may wait until PING succeeds.
+func (o *outage) failsPing(c *connection) bool {
+	const mostFailures = 5
+	if o == nil {
+		return false
+	}
+	nth := o.pings.Add(1)
+	return nth == 1 || nth <= mostFailures && c.id <= o.newestConnection
 }
 
 func wrongArguments(command string) error {

@@ -39,6 +39,7 @@ type process struct {
 	inRealTime   atomic.Bool            // the run allows commands between two calls
 	hasSent      atomic.Bool            // a command to Redis; see CheckTry
 	disconnected atomic.Bool            // in this run: its client may send a command again after its call, and waits for the next one
+	outage       atomic.Pointer[outage] // nil unless the last request of the call got no reply
 	progress     atomic.Int64           // calls, and commands with their replies
 
 	killed  chan struct{} // closed by kill
@@ -112,6 +113,7 @@ func (p *process) begin(call string) {
 	p.progress.Add(1)
 	p.history.beginCall(call)
 	p.call.Store(&call)
+	p.outage.Store(nil)
 	p.inRun.Store(true)
 	p.inCall.Store(true)
 	p.awaitsResult.Store(true)
@@ -150,6 +152,11 @@ func (p *process) execute(r *request, run func() reply) {
 	p.mu.Unlock()
 	p.progress.Add(1)
 	p.shifted.toProgram(answer.values)
+	if answer.err != "" {
+		p.outage.Store(&outage{newestConnection: lastID.Load()})
+	} else {
+		p.outage.Store(nil)
+	}
 	lostScript := redis.HasErrorPrefix(answer.first, "NOSCRIPT") && p.scripts.areForgotten()
 	if answer.err != "" || answer.disconnect || refusesWrite(answer.first) || lostScript {
 		p.history.commandFailed()

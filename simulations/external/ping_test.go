@@ -1,0 +1,78 @@
+package external
+
+import (
+	"net"
+	"testing"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+)
+
+// losingProcess returns a process in a call, which loses every DEL, and a function that connects a client to it.
+func losingProcess(t *testing.T) (p *process, connect func() *redis.Client) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	p = newProcess()
+	p.listener = listener
+	t.Cleanup(p.kill)
+	beginCall(p)
+	go p.accept()
+	go func() {
+		for r := range p.requests {
+			p.execute(r, func() reply {
+				if r.commands[0][0] == "del" {
+					return reply{err: "ERR i/o timeout"}
+				}
+				return reply{values: []any{serverError("READONLY")}}
+			})
+		}
+	}()
+	return p, func() *redis.Client {
+		client := redis.NewClient(&redis.Options{Addr: listener.Addr().String(), MaxRetries: -1})
+		t.Cleanup(func() { _ = client.Close() })
+		return client
+	}
+}
+
+func beginCall(p *process) {
+	p.begin("try 1000")
+	<-p.calls
+}
+
+func TestPingFailsOnlyAfterALostRequestOfTheSameCall(t *testing.T) {
+	ctx := t.Context()
+	for name, test := range map[string]struct {
+		then  func(*process, *redis.Client)
+		fails bool
+	}{
+		"nothing":         {func(*process, *redis.Client) {}, true},
+		"two more PINGs":  {func(_ *process, c *redis.Client) { c.Ping(ctx); c.Ping(ctx) }, true},
+		"an error reply":  {func(_ *process, c *redis.Client) { c.Incr(ctx, "key") }, false},
+		"the call's end":  {func(p *process, _ *redis.Client) { p.end("false") }, false},
+		"the next call":   {func(p *process, _ *redis.Client) { p.end("false"); beginCall(p) }, false},
+		"a wait for PONG": {func(_ *process, c *redis.Client) { ping(t, c, 5) }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, connect := losingProcess(t)
+			client := connect()
+			require.NoError(t, client.Ping(ctx).Err())
+			require.Error(t, client.Del(ctx, "key").Err())
+			test.then(p, client)
+			require.Equal(t, test.fails, client.Ping(ctx).Err() != nil)
+		})
+	}
+}
+
+func ping(t *testing.T, client *redis.Client, times int) {
+	for range times {
+		client.Ping(t.Context())
+	}
+}
+
+func TestAPoolCanReplaceAConnectionThatFailsItsHealthCheck(t *testing.T) {
+	_, connect := losingProcess(t)
+	require.Error(t, connect().Del(t.Context(), "key").Err())
+	require.NoError(t, connect().Do(t.Context(), "client", "setname", "shop").Err(), "the handshake works")
+	require.Error(t, connect().Ping(t.Context()).Err(), "a lock may ask on a new connection")
+	require.NoError(t, connect().Ping(t.Context()).Err())
+}
