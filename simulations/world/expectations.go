@@ -2,6 +2,7 @@ package world
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
@@ -55,7 +56,7 @@ func (w *World) MustKeep(a *Actor) { w.judge.MustKeep(&a.holder) }
 func (w *World) MustExpire(a *Actor) { w.judge.MustExpire(&a.holder, w.clock.Scaled(TTL+time.Second)) }
 
 // MustRest watches a process for two leases after its Unlock, while no other process acts. It breaks a promise if the key
-// comes back, or if the process still sends commands during the second lease.
+// comes back, or if the process still sends commands for the lock during the second lease.
 func (w *World) MustRest(a *Actor) {
 	for range 10 {
 		w.Advance(TTL / 10)
@@ -66,11 +67,25 @@ func (w *World) MustRest(a *Actor) {
 		}
 	}
 	w.Advance(time.Second)
-	sent := w.Trace().Commands()
+	before := len(w.Trace())
 	w.Advance(TTL)
-	if w.Trace().Commands() > sent {
+	sendsForLock := func(e trace.Event) bool {
+		return (e.Kind == trace.Carried || e.Kind == trace.Lost) && w.namesLock(e.Command)
+	}
+	if slices.ContainsFunc(w.Trace()[before:], sendsForLock) {
 		w.judge.StillSends(&a.holder)
 	}
+}
+
+// namesLock reports whether a command has the lock's name or key, which a process's heartbeat on another key doesn't.
+func (w *World) namesLock(c trace.Command) bool {
+	args := c.Args
+	if c.Code != "" { // a script's text can contain any word
+		args = args[1:]
+	}
+	key := w.labelToken(w.lockKey) // a trace takes a hashed key for a token
+	names := func(arg string) bool { return arg == key || strings.Contains(arg, w.lockName) }
+	return slices.ContainsFunc(args, names) || slices.ContainsFunc(c.Transaction, w.namesLock)
 }
 
 // MustBecomeFree breaks a promise unless the lock becomes free within three leases. No process may still use it.
