@@ -22,7 +22,7 @@
 // wake-up, an attempt in a lease's last millisecond, and a TTL under a second. A lock may refuse that TTL, but must not
 // leave a key that never expires. A watchdog must renew atomically, keep the TTL, and stop after Unlock. If the lock has
 // Context, it must report a loss in time even if replies are slow or a renewal hangs. Unlock is also called without an
-// acquisition.
+// acquisition. In the race after-unlock, only commands that name the lock count, so a heartbeat on another key may go on.
 //
 // Once a violation has shown two holders or an unprotected one, plain make judge skips the remaining explorations: see
 // Lock.StopsEarly. It continues if SHOW, FORMAT, PROMISES, ACTORS, EXPIRIES or FAULTS is set.
@@ -32,7 +32,8 @@
 // they show a second holder, or a panic in ordinary use.
 //
 // A TryLock that retries until the holder's lease has expired is not a second holder, and a pass says that it waits. To
-// see what it does when it runs out of retries, the judge then keeps the lock busy for a minute.
+// see what it does when it runs out of retries, the judge then keeps the lock busy for two minutes. It also calls TryLock
+// on a busy lock with a deadline of 150 ms. Going ahead or taking the lock by force is BROKEN in both cases.
 //
 // To learn the lease, the judge acquires the lock with two TTLs, and reads the TTL of the key. It accepts a constant (1 s
 // to 15 min), a margin, rounding to seconds, or a factor of up to 4, and judges the lock with that lease. Any other
@@ -107,10 +108,16 @@
 //     until its key expires, so it may get a false alarm if it has an earlier deadline of its own.
 //   - A call that needs more than five seconds to acquire a free lock counts as one that cannot acquire it. If TryLock
 //     sleeps, the lock is judged only if its key shows its owner and its lease.
-//   - The judge misses a TryLock that retries for more than a minute before it takes the lock by force or goes ahead without
-//     it. It can also miss one that does so only after it has seen the same holder for a whole lease. If TryLock retries
-//     without a limit, a holder's watchdog keeps it from ever returning, and the lock is BROKEN.
+//   - The judge misses a TryLock that retries for more than two minutes before it takes the lock by force or goes ahead
+//     without it. It can also miss one that does so only after it has seen the same holder for a whole lease, or only if its
+//     context is cancelled before the deadline.
+//   - If TryLock is still retrying after ten leases because a holder's watchdog keeps the lock, the lock is not judged, unless
+//     it has another violation. Turn off the retries to get a verdict. The sequences slow polling down, so this can also happen
+//     with a limited number of retries. If they have no limit, the judge doesn't get as far as the check with a deadline.
+//     A TryLock that doesn't ask for the lock during the last five of those leases counts as hanging, and is BROKEN.
 //   - If TryLock sleeps before its SET, the races overrun, stop-the-world and failover can end too early and show "holds".
+//   - In real time, the judge reads the key just after each command. If the lease has expired by then, it doesn't blame the
+//     command, so it can miss a wrong release in the lease's last round trip.
 //   - In real time, the race lost-reply can be left not judged if the lock's first retry comes only after a whole lease.
 //   - In real time, the race failed-try catches a program that takes an error for an acquisition, unless it first retries
 //     for more than ten seconds. Programs receive a simulated network error as an error reply, so the judge also misses one

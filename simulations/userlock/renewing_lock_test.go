@@ -117,6 +117,9 @@ func (l *renewingLock) set(ctx context.Context, token string, ttl time.Duration)
 		time.Sleep(time.Second)
 		acquired, err = l.SetNX(ctx, l.key, token, ttl).Result()
 	}
+	if err != nil && l.bug == "goes ahead if PING fails" {
+		return l.Ping(ctx).Err() != nil, nil
+	}
 	if err != nil && (l.bug == "accepts errors" || l.bug == "accepts errors after retries") {
 		return true, nil
 	}

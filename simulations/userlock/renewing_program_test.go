@@ -70,6 +70,7 @@ func TestSequencesInRealTime(t *testing.T) {
 		{"accepts errors", "failed-try", TwoHolders},
 		{"accepts errors in a wait", "failed-try", TwoHolders},
 		{"accepts errors after retries", "failed-try", TwoHolders},
+		{"goes ahead if PING fails", "failed-try", TwoHolders},
 		{"stops after the release", "failed-unlock", Blocked},
 		{"trusts its flag", "try-after-loss", Unprotected},
 		{"keeps the stop signal", "use-after-loss", TwoHolders},

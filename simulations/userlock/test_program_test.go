@@ -138,6 +138,9 @@ func (p *testProgram) try(ctx context.Context, ttl time.Duration) (acquired bool
 		time.Sleep(50 * time.Millisecond)
 		acquired, err = p.SetNX(ctx, p.key, p.token, ttl).Result()
 	}
+	if err != nil && p.behaviour == "goes ahead if PING fails" {
+		return p.Ping(ctx).Err() != nil, nil
+	}
 	if !acquired {
 		return false, err
 	}

@@ -1,13 +1,17 @@
 package userlock
 
 import (
+	"context"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/locks"
 	"redislocklab/simulations/verdict"
 )
 
@@ -56,4 +60,44 @@ func (l *Lock) await(ctx context.Context, tries int) (busy bool) {
 	return tries == 0
 }`
 	return conclude(t, Lock{Folder: "lock", Dir: shopProject(t, map[string]string{"lock/lock.go": source})})
+}
+
+func TestTryLockThatGoesAheadAtItsDeadlineIsBroken(t *testing.T) {
+	testlevel.Long(t)
+	c := concludeAfter(t, "l.await(ctx, 30); if ctx.Err() != nil { return true, nil }")
+	require.Equal(t, verdict.Broken, c.Verdict, c.Compiler+c.Reason)
+	require.Equal(t, cause.BreaksIn, c.Violations[0].Cause)
+	require.Equal(t, TwoHolders, c.Violations[0].Consequence())
+}
+
+// persistent retries until it has the lock.
+type persistent struct{ locks.Locker }
+
+func (l persistent) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	for ; ; time.Sleep(730 * time.Millisecond) {
+		if acquired, err := l.Locker.TryLock(ctx, ttl); acquired || err != nil {
+			return acquired, err
+		}
+	}
+}
+
+func TestRetriesAgainstAWatchdogMustBeTurnedOff(t *testing.T) {
+	s := sessionFor(t, "")
+	renewing := flawedSubject("watchdog")
+	s.subject = locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
+		return persistent{renewing.New(client, name)}
+	}}
+	s.Schedule = "Seq:b1.try,a1.try"
+	c := concludeWithoutRules(s)
+	require.Equal(t, verdict.NotJudged, c.Verdict, c.Last().Run)
+	require.Contains(t, strings.Join(c.Guidance, " "), "Turn off TryLock's retries")
+}
+
+func TestProgramThatGoesAheadIfPingFailsIsBroken(t *testing.T) {
+	testlevel.Long(t)
+	lock := programWith(t, "goes ahead if PING fails")
+	lock.Schedule = "Seq:b1.try,a1.try-lost"
+	c := conclude(t, lock)
+	require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
+	require.Equal(t, TwoHolders, c.Violations[0].Consequence())
 }
