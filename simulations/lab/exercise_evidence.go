@@ -114,12 +114,21 @@ func sales(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) []p
 		return nil
 	}
 	var decisive func(trace.Event) bool
+	short := f.Trace
 	if shop, _ := shopcheck.ExerciseIn(e.Folder); shop.Own != nil {
 		decisive = shop.Own.Decisive
 	} else if f.Cause == cause.PausedWrite && j.Advice != "" { // the advice refers to these steps
 		decisive = shopcheck.SellsTwice(f.Trace)
+		for len(short) > 1 && !decisive(short[len(short)-1]) { // the final Unlock would take the row of one of them
+			short = short[:len(short)-1]
+		}
 	}
-	draw := func(lines int) string { return drawing.ShortRows(f.Trace, shopcheck.Columns, lines, decisive) }
+	draw := func(lines int) string {
+		if whole := drawing.Rows(f.Trace, shopcheck.Columns); height(whole) <= lines {
+			return whole
+		}
+		return drawing.ShortRows(short, shopcheck.Columns, lines, decisive)
+	}
 	return []part{timeline(draw, f.Run.Violation.Text, colours)}
 }
 

@@ -18,7 +18,10 @@ func attemptsAtExercise14(starter string) (handlers []string) {
 	const (
 		read      = "stock, err := tx.Stock(ctx)"
 		hasTicket = "if has, err := tx.HasTicket(ctx, order.Buyer); err != nil || has { return shop.ErrHasTicket }\n"
+		readAgain = "if now, err := tx.Stock(ctx); err != nil || now != stock { return shop.ErrBusy }\n"
+		checkTTL  = "if client.PTTL(ctx, \"lock:{stock}\").Val() < time.Second { return shop.ErrBusy }\n"
 		soldOut   = "if stock == 0"
+		write     = "if err := tx.SetStock"
 		transact  = "return shop.Transact"
 	)
 	header, _, _ := strings.Cut(starter, "// TODO")
@@ -34,6 +37,9 @@ func attemptsAtExercise14(starter string) (handlers []string) {
 		withLock("ctx"),
 	} {
 		handlers = append(handlers, handler, strings.Replace(handler, read, hasTicket+read, 1), strings.Replace(handler, soldOut, hasTicket+soldOut, 1))
+		for _, check := range []string{readAgain, checkTTL, readAgain + hasTicket + checkTTL} {
+			handlers = append(handlers, strings.Replace(handler, write, check+write, 1))
+		}
 	}
 	return handlers
 }
@@ -63,10 +69,10 @@ func TestShortenedRunShowsHowTheTicketWasSoldTwice(t *testing.T) {
 			require.NoError(t, err)
 			require.NotEmpty(t, judged.Advice, judged.Compiler)
 			view := lab.viewOf(exercise, workshop.Request{}, judged, usualWayOn(exercise))
-			require.Regexp(t, "A paused|expires|A 暂停|过期\n", lab.resultText(view, false))
 			for range 2 {
 				text := lab.resultText(view, false)
 				requireFits(t, text, view.lines)
+				require.Regexp(t, "A paused|A 暂停", text)
 				for _, step := range []string{"A " + read, "B " + read, "A " + write, "A " + commit, "B " + commit} {
 					require.Contains(t, text, step)
 				}

@@ -2,7 +2,7 @@ package shopcheck
 
 import (
 	"context"
-	"slices"
+	"reflect"
 	"time"
 
 	"redislocklab/simulations/internal/appcheck"
@@ -131,13 +131,25 @@ func WorkStep(d time.Duration) string { return i18n.Sprintf("work for %s", trace
 
 const readStep, commitStep = "read the stock", "commit"
 
-// SellsTwice selects the steps of a run that show how a pause has led to a second sale: the reads of the stock, the commits,
-// and the writes of the paused process, which have no result.
+// SellsTwice selects the events of a run that show how a pause has led to a second sale: the pause, each process's last read
+// of the stock, the paused process's first write, and the commits.
 func SellsTwice(run trace.Trace) func(trace.Event) bool {
+	lastReads, firstWrites, paused := map[string]trace.Event{}, map[string]trace.Event{}, ""
+	for _, e := range run {
+		_, hasWritten := firstWrites[e.Actor]
+		switch {
+		case e.Kind == trace.Stopped:
+			paused = e.Actor
+		case e.Kind != trace.Stepped:
+		case e.Call == i18n.Text(readStep):
+			lastReads[e.Actor] = e
+		case e.Command.Reply.Text == "" && !hasWritten: // a write has no result
+			firstWrites[e.Actor] = e
+		}
+	}
 	return func(e trace.Event) bool {
-		paused := slices.ContainsFunc(run, func(p trace.Event) bool { return p.Kind == trace.Stopped && p.Actor == e.Actor })
-		pausedWrite := paused && e.Command.Reply.Text == ""
-		return e.Kind == trace.Stepped && (e.Call == i18n.Text(readStep) || e.Call == i18n.Text(commitStep) || pausedWrite)
+		return e.Kind == trace.Stopped || e.Call == i18n.Text(commitStep) ||
+			reflect.DeepEqual(e, lastReads[e.Actor]) || reflect.DeepEqual(e, firstWrites[paused])
 	}
 }
 
