@@ -44,12 +44,12 @@ var table = []Command{
 		Group: lessons, Name: "payment", Target: "payment", Args: []Arg{"SHOW"}, Endless: true,
 		Source:   AnySource,
 		Busy:     i18n.Mark("running the shop"),
-		Examples: []Example{{Note: i18n.Mark("learn how to pay an order once")}},
+		Examples: []Example{{Help: i18n.Mark("learn how to pay an order once")}},
 	}, {
 		Group: lessons, Name: "job", Target: "job", Args: []Arg{"SHOW"}, Endless: true,
 		Source:   AnySource,
 		Busy:     i18n.Mark("running the shop"),
-		Examples: []Example{{Note: i18n.Mark("learn how to run a job once")}},
+		Examples: []Example{{Help: i18n.Mark("learn how to run a job once")}},
 	},
 
 	{
