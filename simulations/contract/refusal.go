@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -13,7 +14,15 @@ func (rt *ruleTest) mustNotLock(p *process, situation ...string) {
 	what := "TryLock " + append(situation, "while another process holds the lock")[0]
 	taken, err := rt.tryWhileHeld(p, briefLease, what)
 	rt.admitted = taken
+	if !taken && err != nil {
+		rt.observed = cmp.Or(rt.observed, refusalCauses[rt.transcript.cause()])
+	}
 	rt.check(!taken && err == nil, what, "false", describeTry(taken, err))
+}
+
+// refusalCauses refine what the transcript shows, if TryLock has returned an error for a busy lock.
+var refusalCauses = map[cause.Cause]cause.Cause{
+	"": cause.RefusalIsError, cause.ReturnsNil: cause.RefusalIsNil, cause.ScriptReturnsNil: cause.RefusalIsScriptNil,
 }
 
 // tryWhileHeld calls TryLock while the lock is held. A TryLock that retries can outlast the holder's lease and then
@@ -21,11 +30,13 @@ func (rt *ruleTest) mustNotLock(p *process, situation ...string) {
 func (rt *ruleTest) tryWhileHeld(p *process, ttl time.Duration, what string) (bool, error) {
 	start := time.Now()
 	taken, err := p.TryLock(rt.ctx, ttl)
+	got := "true"
 	if time.Since(start) > promptly && time.Now().After(rt.heldUntil) {
+		got = i18n.Text("true, after it had waited for the lease to expire")
 		rt.observed = cause.TryLockWaits // also for the rule's later calls, which find the lease expired
 	}
 	if taken && rt.observed == cause.TryLockWaits {
-		waited := rt.failure(what, "false", i18n.Text("true, after it had waited for the lease to expire"))
+		waited := rt.failure(what, "false", got)
 		_ = p.Unlock(rt.ctx)
 		rt.mustNotBreakIn(rt.ctx, rt.process(), rt.process())
 		rt.mustNotBreakInAtDeadline(rt.process(), rt.process())

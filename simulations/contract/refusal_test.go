@@ -160,3 +160,22 @@ func TestTryLockMustNotBreakInWhenItStopsWaiting(t *testing.T) {
 		}
 	}
 }
+
+// plainDelete releases the lock even if another process holds it.
+type plainDelete struct{ retrier }
+
+func (l plainDelete) Unlock(ctx context.Context) error {
+	_ = l.Locker.Unlock(ctx)
+	return l.client.Del(ctx, l.key).Err()
+}
+
+func TestOnlyACallThatHasWaitedIsSaidToHaveWaited(t *testing.T) {
+	subject := retries{stage: 5, limit: 30 * time.Second}.subject()
+	create := subject.New
+	subject.New = func(client redis.UniversalClient, name string) locks.Locker {
+		return plainDelete{create(client, name).(retrier)}
+	}
+	_, failure := firstBroken(t, subject, "false while another process holds it")
+	require.Contains(t, failure.What, "after Unlock by a process that does not hold the lock")
+	require.Equal(t, "true", failure.Got)
+}

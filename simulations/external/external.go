@@ -24,6 +24,9 @@
 // run, such as an open circuit breaker, it repeats the check with new processes. It calls "lost" 50 times in each lease.
 // Sequences of calls have only "try" and "unlock", on one lock object in each process, and conventions do not apply.
 //
+// A refused "try" must not sleep, because the judge makes thousands of them. The progress warns of a sleep of more than
+// 50 ms, unless the other calls are slow too. With a second or more, the program is not judged.
+//
 // # Adapters in Java
 //
 // The JDK must be in the PATH. The class can have these optional methods; an exception in isLost means true.
@@ -35,18 +38,15 @@
 // The lab calls the constructor in every run, so keep the client in a static field. All calls come from one thread. To
 // stop a watchdog, implement AutoCloseable: the lab calls close before it creates the next lock.
 //
-// With Redisson, copy the settings and the unlock method of the adapter RedissonLock to make runs repeatable. If you use its
-// watchdog, the TTL is a client setting (setLockWatchdogTimeout), so also copy prepareLease, which recreates the client when
-// the TTL changes.
+// With Redisson, copy the settings and the unlock method of the adapter RedissonLock to make runs repeatable: Redisson's
+// commands contain a random time, and its own unlock doesn't wait for the last reply. If you use its watchdog, the default
+// lease of 30 seconds is too long to be judged. That lease is a client setting (setLockWatchdogTimeout), so also copy
+// prepareLease, which recreates the client when the TTL changes.
 //
 // To try one of the lab's adapters, with Maven and JDK 17 or later:
 //
 //	(cd simulations/external/java && mvn compile dependency:copy-dependencies)
 //	make judge JAVA_LOCK=adapters.SpringLock JAVA_CP='.build/java/classes:.build/java/dependency/*'
-//
-// Redisson needs the settings and the method unlock of RedissonLock, because its commands contain a random time, and its
-// own unlock does not wait for the last reply. With its watchdog, call config.setLockWatchdogTimeout(ttlMillis), because
-// the default lease of 30 seconds is too long to be judged.
 //
 // # Adapters in Go
 //

@@ -121,3 +121,11 @@ func TestAlwaysWaits(t *testing.T) {
 		})
 	}
 }
+
+func TestABusyMachineIsNotASleep(t *testing.T) {
+	const ms = time.Millisecond
+	require.True(t, sleeps(100*ms, 2*ms))
+	require.True(t, sleeps(700*ms, 100*ms), "it sleeps on a busy machine")
+	require.False(t, sleeps(20*ms, ms))
+	require.False(t, sleeps(400*ms, 100*ms), "all calls are slow")
+}

@@ -2,6 +2,7 @@ package external
 
 import (
 	"context"
+	"math"
 	"regexp"
 	"strings"
 	"time"
@@ -43,14 +44,16 @@ func RefuseSimulation(feature string) {
 }
 
 // CheckTry refuses a program whose "try" does not use the server of the lab, or waits for the lock: each run would then
-// take as long as the wait. It uses the lock in real time.
+// take as long as the wait. It reports a shorter wait to the parent process. It uses the lock in real time.
 func (p *Program) CheckTry(connect func() redis.UniversalClient) {
 	const name, lease = "invoice", 10 * time.Second
 	lock, ctx := p.RealTime(), context.Background()
 	holder := lock.As(0).New(connect(), name)
 	first := p.inRealTime[0]
 	first.hasSent.Store(false) // clients may send something when they connect
+	began := time.Now()
 	acquired, err := holder.TryLock(ctx, lease)
+	ordinary := fastest{time.Since(began)}
 	if !first.hasSent.Load() {
 		reason := i18n.Text("the program sent nothing to REDIS_URL")
 		if err != nil {
@@ -62,10 +65,33 @@ func (p *Program) CheckTry(connect func() redis.UniversalClient) {
 		return
 	}
 	other := lock.As(1).New(connect(), name)
-	if alwaysWaits(first.slowness*callPatience, func() { _, _ = other.TryLock(ctx, lease) }) {
+	refusal := fastest{math.MaxInt64}
+	try := func() { refusal.measure(func() { _, _ = other.TryLock(ctx, lease) }) }
+	if alwaysWaits(first.slowness*callPatience, try) {
 		p.inRealTime[1].refuse(failure(i18n.Text(`the program waits in "try", which must return false at once if another process holds the lock`)))
 	}
-	_ = holder.Unlock(ctx)
+	for i := 0; i < 3 && refusal.took > shortestSleep; i++ { // one slow call proves nothing
+		try()
+	}
+	ordinary.measure(func() { _ = holder.Unlock(ctx) })
+	if sleeps(refusal.took, ordinary.took) {
+		_ = parent.Send(func(r *parent.Report) { r.TrySleeps = refusal.took.Round(shortestSleep) })
+	}
+}
+
+// shortestSleep is the shortest sleep in "try" that is worth a warning.
+const shortestSleep = 50 * time.Millisecond
+
+// sleeps reports whether a refusal takes longer than a busy machine explains, because that slows the other calls down too.
+func sleeps(refusal, otherCall time.Duration) bool { return refusal > shortestSleep+4*otherCall }
+
+// fastest has the time of the fastest call that it has measured.
+type fastest struct{ took time.Duration }
+
+func (f *fastest) measure(call func()) {
+	began := time.Now()
+	call()
+	f.took = min(f.took, time.Since(began))
 }
 
 // alwaysWaits reports whether a call does not return within patience, or takes long each time. A single call may be

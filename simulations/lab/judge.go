@@ -81,13 +81,26 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	lock.Dir, lock.Together = l.Dir, l.built
-	notice := l.noticer()
-	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, func(f userlock.Finding) { notice(progressOf(lock, f)) })
+	judged, err := lock.Run(l.showingBuilds(ctx), l.Root, l.judgeReporter(lock))
 	l.showProgress("")
 	if ctx.Err() != nil {
 		return judged, interrupted
 	}
 	return judged, err
+}
+
+// judgeReporter returns a function that shows the judge's progress. A replay is short, so it gets no warning.
+func (l *Lab) judgeReporter(lock userlock.Lock) func(userlock.Finding) {
+	notice, needsWarning := l.noticer(), lock.Race+lock.Schedule == ""
+	return func(f userlock.Finding) {
+		switch {
+		case f.Cause != cause.TrySleeps:
+			notice(progressOf(lock, f))
+		case needsWarning:
+			l.warn(f.Message)
+			needsWarning = false
+		}
+	}
 }
 
 // progressOf names the step that runs. The name alone, such as "rule: no connection", would read like a finding.

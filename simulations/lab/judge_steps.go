@@ -145,6 +145,7 @@ func rulesNotKept(rules []userlock.Finding) (text string) {
 		switch {
 		case f.Convention || f.Verdict != verdict.Broken:
 		case f.Cause == cause.TryLockWaits: // the assumptions say so
+		case f.Cause.IsRefusalAsError(): // the advice says so
 		case f.Cause == cause.Reentrant:
 			shared = paragraph(i18n.Text("Goroutines must not share a lock object, which is normal for a reentrant lock."))
 		case f.SharesObject:

@@ -149,12 +149,24 @@ func TestRulesText(t *testing.T) {
 	golden.Require(t, "rules", rulesText(rules, false)+"\n"+rulesText(rules, true))
 }
 
-// The assumptions of the pass already say that TryLock waits.
-func TestAPassDoesNotListTheRulesThatAWaitingTryLockBreaks(t *testing.T) {
+// The assumptions of the pass already say that TryLock waits, and the advice that it returns an error.
+func TestAPassDoesNotListTheRulesThatItExplainsElsewhere(t *testing.T) {
 	rule := userlock.Finding{Verdict: verdict.Broken, Rule: "TryLock returns false."}
 	require.Contains(t, rulesNotKept([]userlock.Finding{rule}), "TryLock")
-	rule.Cause = cause.TryLockWaits
-	require.Empty(t, rulesNotKept([]userlock.Finding{rule}))
+	for _, rule.Cause = range []cause.Cause{cause.TryLockWaits, cause.RefusalIsError, cause.RefusalIsNil} {
+		require.Empty(t, rulesNotKept([]userlock.Finding{rule}))
+	}
+}
+
+func TestTheWarningAboutASleepAppearsOnceAndNotInAReplay(t *testing.T) {
+	for race, want := range map[string]string{"": "It sleeps.\n", "misdelete": ""} {
+		var notices strings.Builder
+		report := (&Lab{Notices: &notices}).judgeReporter(userlock.Lock{Race: race})
+		for range 2 {
+			report(userlock.Finding{Cause: cause.TrySleeps, Message: "It sleeps."})
+		}
+		require.Equal(t, want, notices.String())
+	}
 }
 
 // results returns one result of each kind, without a run of the judge.

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -127,6 +128,14 @@ func (l *Lab) noticer() func(text string) {
 			fmt.Fprintln(l.Notices, text)
 			last = time.Now()
 		}
+	}
+}
+
+// warn prints a paragraph at once. It stays above the progress line.
+func (l *Lab) warn(text string) {
+	l.showProgress("")
+	if out := cmp.Or(l.Progress, l.Notices); out != nil {
+		fmt.Fprint(out, markdown.Wrap(text))
 	}
 }
 

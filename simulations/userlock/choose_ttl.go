@@ -121,6 +121,9 @@ func (p *program) tryTTL(method string, ttl time.Duration) trial {
 // lease, because a watchdog with exactly that interval would pass or fail by chance.
 func renewalDeadline(lease time.Duration) time.Duration { return lease * 7 / 8 }
 
+// restOfRenewal is the time in which a watchdog can send its script after NOSCRIPT, before Unlock stops it.
+const restOfRenewal = 100 * time.Millisecond
+
 // watchLease runs a trial that waits for a renewal, and finds the flaw of its TTL.
 func (p *program) watchLease(t trial) trial {
 	connect, passTime := p.expiringRedis()
@@ -137,6 +140,7 @@ func (p *program) watchLease(t trial) trial {
 		}
 		if renewal == "" {
 			renewal = p.processes.AwaitCommandBetweenCalls(time.Until(end))
+			time.Sleep(restOfRenewal)
 			p.results.Choice.Waited = max(p.results.Choice.Waited, work)
 		}
 		return renewal

@@ -1,6 +1,8 @@
 package userlock
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"strings"
 	"sync"
@@ -15,6 +17,7 @@ import (
 	"redislocklab/simulations/internal/redisserver"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/judge"
+	"redislocklab/simulations/locks"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
@@ -146,5 +149,30 @@ func TestProgressSaysThatALongerTTLTakesLonger(t *testing.T) {
 		title := r.currentStep().Title()
 		require.Regexp(t, race.Name+".* longer .*10s", title)
 		require.Less(t, drawing.Width("In progress: "+title+" …"), 80)
+
+		r.Choice.TTL, r.ConstantLease = time.Second, time.Second
+		require.Equal(t, race.Name, r.currentStep().Race)
+		r.ConstantLease = 10 * time.Second
+		title = r.currentStep().Title()
+		require.Regexp(t, race.Name+".* longer .*lease of 10s", title)
+		require.Less(t, drawing.Width("In progress: "+title+" …"), 80)
 	}
+}
+
+func TestOnlyAConstantLeaseIsRecordedForTheProgress(t *testing.T) {
+	for _, lease := range []time.Duration{0, 5 * time.Second} {
+		s := sessionFor(t, "")
+		s.subject = handleSubject("", func(l *handleLock) locks.Locker { return constantLease{l, lease} })
+		s.examine()
+		require.Equal(t, lease, s.results.ConstantLease)
+	}
+}
+
+type constantLease struct {
+	locks.Locker
+	lease time.Duration // 0: the TTL
+}
+
+func (l constantLease) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	return l.Locker.TryLock(ctx, cmp.Or(l.lease, ttl))
 }

@@ -197,7 +197,7 @@ func (c Conclusion) whyIncomplete() (why cause.Cause, reason string) {
 // failsAtFirstUse reports whether the lock cannot be acquired and released even once. That is found before the first race,
 // and becomes the result of every simulated step.
 func (f Finding) failsAtFirstUse() bool {
-	causes := []cause.Cause{cause.CannotAcquire, cause.DoesNotRelease, cause.NeedsWaitContext, cause.UnlockHangs}
+	causes := []cause.Cause{cause.CannotAcquire, cause.DoesNotRelease, cause.NeedsWaitContext, cause.UnsentScript, cause.UnlockHangs}
 	return f.Verdict == verdict.Broken && slices.Contains(causes, f.Cause)
 }
 

@@ -19,7 +19,7 @@ import (
 // it.
 func (c Conclusion) Solution(violation Finding) (solution string) {
 	solution = c.lackedStage(violation)
-	if solution == "5" && c.onlyShortTTLBreaks() { // shortTTLFix names the fix, which needs no lesson on renewal
+	if solution == "5" && (c.onlyShortTTLBreaks() || c.unsentScript) { // the advice names the fix, which needs no lesson on renewal
 		return ""
 	}
 	return solution

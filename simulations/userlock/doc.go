@@ -7,8 +7,8 @@
 // In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
 // explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.
 // choose_ttl.go finds a TTL that suits a program's watchdog, and own_server.go provides a program's servers.
-// clarify.go corrects findings that would hide their cause. handler_steps.go judges an exercise of the ticket shop instead.
-// The comment of Lock.Run lists what is tried more than once.
+// clarify.go corrects findings that would hide their cause, and scripts.go notices a script that is never sent.
+// handler_steps.go judges an exercise of the ticket shop instead. The comment of Lock.Run lists what is tried more than once.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 //
@@ -122,6 +122,7 @@
 //   - In real time, the race failed-try catches a program that takes an error for an acquisition, unless it first retries
 //     for more than ten seconds. Programs receive a simulated network error as an error reply, so the judge also misses one
 //     that makes this mistake only after a connection error or a timeout. Check that your lock returns those errors.
+//   - The result mentions a script that is never sent after NOSCRIPT only if an ordinary acquisition, renewal or release runs it.
 //   - The judge doesn't notice if a reentrant call with a shorter TTL shortens the outer lease.
 //   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog. If the client resends an
 //     acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.

@@ -43,6 +43,9 @@ type Judged struct {
 	// reentrant: the holder of a program's lock can acquire it again. For a lock in Go, a rule shows that.
 	reentrant bool
 
+	// unsentScript: without any fault, the lock has got NOSCRIPT and has not sent the script.
+	unsentScript bool
+
 	// choice is zero unless the lock is a program.
 	choice ttlChoice
 

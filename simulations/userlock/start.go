@@ -18,6 +18,7 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/parent"
+	"redislocklab/simulations/trace"
 )
 
 // command prepares a child process for the request.
@@ -116,19 +117,32 @@ func (p *executable) follow(progress func(Finding), stop <-chan struct{}) {
 			return
 		case <-time.After(time.Second / 4):
 		}
-		if _, r, err := p.read(); err == nil && len(r.Findings) > 0 {
+		report, r, err := p.read()
+		if report.TrySleeps > 0 {
+			progress(sleepingTry(report.TrySleeps))
+		}
+		if err == nil && len(r.Findings) > 0 {
 			progress(r.currentStep())
 		}
 	}
 }
 
-// currentStep returns the step to show as progress. If a longer TTL slows the races down, that is only a title that says so.
+// currentStep returns the step to show as progress. If a long lease slows the races down, that is only a title that says so.
 func (r results) currentStep() Finding {
 	f := Judged{Findings: []Finding{r.Last()}}.printable().Last()
 	if f.OnServer && r.Choice.isLonger() {
 		return Finding{Step: i18n.Sprintf("%s (the races take longer with a TTL of %s)", f.Race, r.Choice.TTL)}
 	}
+	if f.OnServer && r.ConstantLease > leaseOfTest {
+		return Finding{Step: i18n.Sprintf("%s (races take longer with a lease of %s)", f.Race, trace.Seconds(r.ConstantLease))}
+	}
 	return f
+}
+
+// sleepingTry is the progress that says why a program will be slow. It is not a step.
+func sleepingTry(d time.Duration) Finding {
+	return Finding{Cause: cause.TrySleeps, Message: i18n.Sprintf(`A refused "try" sleeps for about %s, so judging can take an hour or more. `+
+		`Turn off the lock's retries, so that "try" returns false at once.`, trace.Seconds(d))}
 }
 
 // outcome combines the report of a child process with the explanation of how it ended.
@@ -139,6 +153,7 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 	}
 	o := outcome{results: r, ending: report.Ending}
 	o.Printed, o.reentrant, o.choice = p.lock.RealPaths(output), r.Reentrant, r.Choice
+	o.unsentScript = r.UnsentScript
 	switch {
 	case o.Remaining == 0:
 	case state.ExitCode() < 0: // killed, though not by the judge

@@ -42,6 +42,9 @@ func runProgram(behaviour string) {
 	if behaviour == "loads its script once" {
 		p.script = p.ScriptLoad(ctx, releaseScript).Val()
 	}
+	if behaviour == "never loads its script" {
+		p.script = redis.NewScript(releaseScript).Hash()
+	}
 	fmt.Println("this is a log")
 	for {
 		call, err := p.BLPop(ctx, 0, "lab:calls").Result()
@@ -137,6 +140,9 @@ func (p *testProgram) try(ctx context.Context, ttl time.Duration) (acquired bool
 	for p.behaviour == "waits in try" && !acquired && err == nil {
 		time.Sleep(50 * time.Millisecond)
 		acquired, err = p.SetNX(ctx, p.key, p.token, ttl).Result()
+	}
+	if !acquired && p.behaviour == "sleeps after a refusal" {
+		time.Sleep(600 * time.Millisecond)
 	}
 	if err != nil && p.behaviour == "goes ahead if PING fails" {
 		return p.Ping(ctx).Err() != nil, nil

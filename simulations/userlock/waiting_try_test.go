@@ -101,3 +101,34 @@ func TestProgramThatGoesAheadIfPingFailsIsBroken(t *testing.T) {
 	require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
 	require.Equal(t, TwoHolders, c.Violations[0].Consequence())
 }
+
+func TestProgressWarnsOfATryThatSleeps(t *testing.T) {
+	testlevel.Long(t)
+	for behaviour, warning := range map[string]string{"sleeps after a refusal": `sleeps for about 0\.[67].*an hour.*retries`, "correct": "^$"} {
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		message := ""
+		_, _ = programWith(t, behaviour).Run(ctx, root, func(f Finding) {
+			if f.Cause == cause.TrySleeps {
+				message = f.Message
+			} else if f.Race != "" || f.Bounds != nil { // the warning comes before the first step
+				cancel()
+			}
+		})
+		require.Regexp(t, warning, message, behaviour)
+	}
+}
+
+func TestAnErrorForABusyLockGetsOneSentence(t *testing.T) {
+	testlevel.Long(t)
+	for busy, sentences := range map[string]int{"false, redis.ErrClosed": 1, "false, redis.Nil": 1, "false, nil": 0} {
+		c := concludeAfter(t, "if l.client.Exists(ctx, l.key).Val() > 0 { return "+busy+" }")
+		require.Equal(t, verdict.Holds, c.Verdict, c.Compiler+c.Reason)
+		require.Equal(t, sentences, strings.Count(strings.Join(c.Guidance, " "), "return `false, nil`"), busy)
+		for _, rule := range c.Rules {
+			if rule.Verdict == verdict.Broken && !rule.Convention {
+				require.True(t, rule.Cause.IsRefusalAsError(), rule.RuleName)
+			}
+		}
+	}
+}

@@ -69,11 +69,11 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 		return i18n.Text("Context was cancelled although every renewal succeeded. " +
 			"Each successful renewal must move the timer that cancels Context, counting from when that renewal was sent. " +
 			"If your code already does that, look at how it reads the renewal's reply.")
-	case f.Cause == cause.ScriptReturnsNil:
+	case f.Cause == cause.ScriptReturnsNil, f.Cause == cause.RefusalIsScriptNil:
 		return i18n.Text("A script that returns false or nothing replies with nil, which go-redis reports as the error redis.Nil. " +
 			"Every path through the script must return a number: " +
 			"1 if it changed the key, and 0 if it didn't.")
-	case f.Cause == cause.ReturnsNil:
+	case f.Cause == cause.ReturnsNil, f.Cause == cause.RefusalIsNil:
 		return i18n.Text("go-redis reports a nil reply as the error redis.Nil. Check for it with errors.Is(err, redis.Nil).")
 	case f.Verdict != verdict.Broken:
 		return ""

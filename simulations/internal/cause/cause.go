@@ -26,6 +26,7 @@ const (
 	CannotAcquire     Cause = "cannot-acquire"
 	DoesNotRelease    Cause = "does-not-release"
 	NeedsWaitContext  Cause = "needs-wait-context" // Unlock releases the lock only if Lock's context is still active
+	UnsentScript      Cause = "unsent-script"      // Unlock doesn't release the lock, which never sends a script after NOSCRIPT
 	UnlockHangs       Cause = "unlock-hangs"
 	SendsAfterRelease Cause = "sends-after-release"
 )
@@ -89,6 +90,11 @@ const (
 	OtherPromise     Cause = "other-promise"      // every run breaks one that PROMISES omits
 )
 
+// Why make judge will be slow.
+const (
+	TrySleeps Cause = "try-sleeps" // a program sleeps before it reports a refusal
+)
+
 // What limits the pass of a race.
 const (
 	TakeoverExcused Cause = "takeover-excused" // another process can take the key over, but only after the requested TTL
@@ -124,6 +130,18 @@ const (
 	ScriptReturnsNil Cause = "script-returns-nil" // a script has replied nil, and a call has returned that or the watchdog has misread it
 	ReturnsNil       Cause = "returns-nil"        // a call has returned redis.Nil
 )
+
+// How TryLock reports a busy lock, if it returns an error.
+const (
+	RefusalIsError     Cause = "refusal-is-error"
+	RefusalIsNil       Cause = "refusal-is-nil"        // a case of ReturnsNil
+	RefusalIsScriptNil Cause = "refusal-is-script-nil" // a case of ScriptReturnsNil
+)
+
+// IsRefusalAsError reports whether TryLock has returned any error for a busy lock.
+func (c Cause) IsRefusalAsError() bool {
+	return c == RefusalIsError || c == RefusalIsNil || c == RefusalIsScriptNil
+}
 
 // What has damaged the data in a run of the shop.
 const (

@@ -16,9 +16,10 @@ import (
 
 // Report is everything that a child has reported.
 type Report struct {
-	Results json.RawMessage `json:",omitempty"` // of package userlock
-	Lacks   string          // the first feature that the lock has used and the embedded Redis lacks
-	Ending  Ending          // zero unless the child has called End
+	Results   json.RawMessage `json:",omitempty"` // of package userlock
+	Lacks     string          // the first feature that the lock has used and the embedded Redis lacks
+	TrySleeps time.Duration   // how long a program sleeps before it reports a refusal; 0: it doesn't
+	Ending    Ending          // zero unless the child has called End
 }
 
 // Ending says why the lab has ended a child before it has finished.
