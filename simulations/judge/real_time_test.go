@@ -73,3 +73,35 @@ func TestALeaseCanExpireDuringACommandInRealTime(t *testing.T) {
 		})
 	}
 }
+
+func TestAHoldersOwnCommandIsNotTakenForARelease(t *testing.T) {
+	for name, test := range map[string]struct {
+		unlock func(*judge.Judge, *judge.Holder) // nil: the command is a renewal
+	}{
+		"a late renewal":       {},
+		"Unlock came in time":  {(*judge.Judge).Unlocked},
+		"Unlock came too late": {(*judge.Judge).UnlockFailed},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			redis, a := &leasedKey{}, &judge.Holder{Name: "A", TTL: lease}
+			j := judge.New("lock", time.Now(), 100*time.Millisecond, []judge.Redis{redis}, nil)
+			j.Driver = idle{}
+			j.Watch(a)
+			redis.set("A's")
+			j.Executed(a, trace.Event{Kind: trace.Carried})
+			j.Acquired(a)
+			a.Inside = test.unlock == nil
+			time.Sleep(lease + time.Millisecond)
+			redis.set("")
+			j.Executed(a, trace.Event{Kind: trace.Carried})
+			j.Observe(nil)
+			require.True(t, j.Trace().Has(trace.LeaseEnded), name)
+			if test.unlock != nil {
+				test.unlock(j, a)
+				require.Empty(t, j.Violations(), name)
+			} else {
+				require.Equal(t, judge.Told, j.Violations()[0].Invariant, "the holder is still working")
+			}
+		})
+	}
+}
