@@ -22,7 +22,7 @@
 // wake-up, an attempt in a lease's last millisecond, and a TTL under a second. A lock may refuse that TTL, but must not
 // leave a key that never expires. A watchdog must renew atomically, keep the TTL, and stop after Unlock. If the lock has
 // Context, it must report a loss in time even if replies are slow or a renewal hangs. Unlock is also called without an
-// acquisition. In the race after-unlock, only commands that name the lock count, so a heartbeat on another key may go on.
+// acquisition. After Unlock, only commands that name the lock count, so a heartbeat on another key may go on.
 //
 // Once a violation has shown two holders or an unprotected one, plain make judge skips the remaining explorations: see
 // Lock.StopsEarly. It continues if SHOW, FORMAT, PROMISES, ACTORS, EXPIRIES or FAULTS is set.
@@ -72,6 +72,8 @@
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
 //     That includes a watchdog that stops with Lock's context, which the judge cancels once Lock has returned.
+//   - A heartbeat on another key looks like a watchdog while the lock is held. So a lock that has only such a heartbeat is
+//     expected to keep its lease, and is BROKEN. Turn the heartbeat off in the adapter.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock. Renew every
 //     third of the TTL.
 //   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses a TTL below

@@ -2,10 +2,10 @@ package world
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 )
@@ -69,23 +69,9 @@ func (w *World) MustRest(a *Actor) {
 	w.Advance(time.Second)
 	before := len(w.Trace())
 	w.Advance(TTL)
-	sendsForLock := func(e trace.Event) bool {
-		return (e.Kind == trace.Carried || e.Kind == trace.Lost) && w.namesLock(e.Command)
-	}
-	if slices.ContainsFunc(w.Trace()[before:], sendsForLock) {
+	if sim.SendsForLock(w.Trace()[before:], w.lockName, w.labelToken(w.lockKey)) { // a trace takes a hashed key for a token
 		w.judge.StillSends(&a.holder)
 	}
-}
-
-// namesLock reports whether a command has the lock's name or key, which a process's heartbeat on another key doesn't.
-func (w *World) namesLock(c trace.Command) bool {
-	args := c.Args
-	if c.Code != "" { // a script's text can contain any word
-		args = args[1:]
-	}
-	key := w.labelToken(w.lockKey) // a trace takes a hashed key for a token
-	names := func(arg string) bool { return arg == key || strings.Contains(arg, w.lockName) }
-	return slices.ContainsFunc(args, names) || slices.ContainsFunc(c.Transaction, w.namesLock)
 }
 
 // MustBecomeFree breaks a promise unless the lock becomes free within three leases. No process may still use it.

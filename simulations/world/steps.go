@@ -78,7 +78,7 @@ func (s *Steps) ReportEndless() { s.judge.Endless() }
 
 // JudgeEnd judges the end of a run, when no process has a step left. What a lock has left behind may send commands
 // for one lease, such as a watchdog that then finds the lock released. After another lease the lock must be free, and
-// no process may send anything. resumed reports whether a process has sent a command.
+// no process may send anything for it. resumed reports whether a process has sent a command.
 func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 	s.judge.End()
 	if s.Broken() != nil {
@@ -92,7 +92,8 @@ func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 	s.Advance(lease + time.Second)
 	s.judge.NotReleased()
 	for _, a := range s.actors {
-		if left := a.process.SchedulableSteps(); !a.holder.Dead && len(left) > 0 {
+		left := slices.DeleteFunc(a.process.SchedulableSteps(), func(step *sim.Step) bool { return !step.MayBeForLock(s.lockName, s.lockKey) })
+		if !a.holder.Dead && len(left) > 0 {
 			a.process.Record(trace.Event{Kind: trace.StillSends, Command: s.runtime.TraceCommandHead(left[0].Point, left[0].FirstArg)})
 			s.judge.StillSends(&a.holder)
 		}

@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"github.com/redis/go-redis/v9"
 )
 
 // Step is a goroutine of a process that waits at a yield point, and what it does when it is resumed.
@@ -22,6 +24,7 @@ type Step struct {
 	Reserved    bool            // a Tx has the connection, and sends the command even if Context has ended
 	Context     context.Context // of a command or a call that has not been sent; nil otherwise
 	ReadTimeout time.Duration   // of such a command; 0: none
+	cmd         redis.Cmder     // of such a command
 
 	// A driver sets these before the step resumes, so that the command is not executed.
 	TimedOut  bool // the request was delayed until the read timeout
