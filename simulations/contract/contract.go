@@ -174,6 +174,7 @@ type ruleTest struct {
 	admitted   bool        // see Failure
 	heldUntil  time.Time   // the process of the last mustLock certainly holds the lock until then; zero after mustUnlock
 	observed   cause.Cause // see Failure.Cause
+	hasRefused bool        // TryLock has returned false without an error, so an error is not how it refuses
 	hasNoToken bool        // the lock stores no token in its key, and the rule is about one
 }
 

@@ -14,10 +14,15 @@ func (rt *ruleTest) mustNotLock(p *process, situation ...string) {
 	what := "TryLock " + append(situation, "while another process holds the lock")[0]
 	taken, err := rt.tryWhileHeld(p, briefLease, what)
 	rt.admitted = taken
-	if !taken && err != nil {
+	if !taken && err != nil && !rt.hasRefused {
 		rt.observed = cmp.Or(rt.observed, refusalCauses[rt.transcript.cause()])
+		refusal := rt.failure(what, "false", describeTry(taken, err))
+		rt.name += ", another" // the rule ends here, but a second holder would be worse; the next check needs a free lock
+		rt.mustNotBreakInAtDeadline()
+		rt.failWith(refusal)
 	}
 	rt.check(!taken && err == nil, what, "false", describeTry(taken, err))
+	rt.hasRefused = true
 }
 
 // refusalCauses refine what the transcript shows, if TryLock has returned an error for a busy lock.
@@ -38,21 +43,22 @@ func (rt *ruleTest) tryWhileHeld(p *process, ttl time.Duration, what string) (bo
 	if taken && rt.observed == cause.TryLockWaits {
 		waited := rt.failure(what, "false", got)
 		_ = p.Unlock(rt.ctx)
-		rt.mustNotBreakIn(rt.ctx, rt.process(), rt.process())
-		rt.mustNotBreakInAtDeadline(rt.process(), rt.process())
+		rt.mustNotBreakIn(0)
+		rt.mustNotBreakInAtDeadline()
 		rt.failWith(waited)
 	}
 	return taken, err
 }
 
-// mustNotBreakIn checks that the waiter's TryLock respects a lock that stays busy. The lock is free before and afterwards.
-func (rt *ruleTest) mustNotBreakIn(ctx context.Context, holder, waiter *process) {
+// mustNotBreakIn checks that TryLock respects a lock that stays busy. The lock is free before and afterwards.
+// timeout is that of the waiter's context; 0: it has none.
+func (rt *ruleTest) mustNotBreakIn(timeout time.Duration) {
 	rt.transcript.clear()
 	what := "TryLock while another process keeps the lock busy"
-	if _, limited := ctx.Deadline(); limited {
-		what = i18n.Mark("TryLock whose deadline passes while the lock is held")
+	if timeout > 0 {
+		what = i18n.Mark("TryLock whose 150ms deadline passes while the lock is held")
 	}
-	if got := rt.tryBusyLock(ctx, holder, waiter); got != "" {
+	if got := rt.tryBusyLock(timeout); got != "" {
 		rt.admitted, rt.observed = true, cause.BreaksIn
 		rt.fail(what, "false", got)
 	}
@@ -60,23 +66,29 @@ func (rt *ruleTest) mustNotBreakIn(ctx context.Context, holder, waiter *process)
 
 // mustNotBreakInAtDeadline is mustNotBreakIn with a deadline that passes even during a few retries. It doesn't replace the
 // check without a deadline, because a lock may have a timeout of its own only then.
-func (rt *ruleTest) mustNotBreakInAtDeadline(holder, waiter *process) {
-	ctx, cancel := context.WithTimeout(rt.ctx, promptly+apart)
-	defer cancel()
-	rt.mustNotBreakIn(ctx, holder, waiter)
+func (rt *ruleTest) mustNotBreakInAtDeadline() {
+	rt.processes = 0 // begin again with A and B, because later processes may share their variables
+	rt.mustNotBreakIn(150*time.Millisecond + apart)
 }
 
 // busyTime is how long tryBusyLock keeps the lock busy. The result and go doc of package userlock name it.
 const busyTime = 2 * time.Minute
 
 // tryBusyLock shows what TryLock does when it stops retrying, which can take longer than any lease in a race or a
-// sequence. For up to busyTime, the holder releases the lock and acquires it again before each lease can expire. The result
+// sequence. For up to busyTime, a holder releases the lock and acquires it again before each lease can expire. The result
 // describes a waiter's TryLock that breaks in all the same; "": it doesn't.
-func (rt *ruleTest) tryBusyLock(ctx context.Context, holder, waiter *process) string {
+func (rt *ruleTest) tryBusyLock(timeout time.Duration) string {
+	holder, waiter := rt.process(), rt.process()
 	if held, _ := holder.TryLock(rt.ctx, longLease); !held {
 		return ""
 	}
 	hasKey := rt.remaining() != noKey
+	ctx := rt.ctx
+	if timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
 	var taken bool
 	done := async(func() (err error) { taken, err = waiter.TryLock(ctx, briefLease); return err })
 	for end := time.Now().Add(busyTime); time.Now().Before(end); {

@@ -3,6 +3,7 @@ package contract
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -117,7 +118,7 @@ func TestTryLockThatWaitsForItsOwnLeaseIsNotReentrant(t *testing.T) {
 // impatient retries until its limit or until its context is done, and breaks in for only one of these reasons.
 type impatient struct {
 	retrier
-	when string // "at the deadline", "at its limit" or "at its default timeout"
+	when string // "at the deadline", "instead of its error", "at its limit" or "at its default timeout"
 }
 
 func (l impatient) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
@@ -130,7 +131,10 @@ func (l impatient) TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 			return taken, err
 		}
 	}
-	if expired := ctx.Err() != nil; expired != (l.when == "at the deadline") {
+	if l.when == "instead of its error" && ctx.Err() == nil {
+		return false, errors.New("not obtained")
+	}
+	if expired := ctx.Err() != nil; expired != (l.when == "at the deadline" || l.when == "instead of its error") {
 		return false, ctx.Err()
 	}
 	l.limit = 0
@@ -140,6 +144,7 @@ func (l impatient) TryLock(ctx context.Context, ttl time.Duration) (bool, error)
 func TestTryLockMustNotBreakInWhenItStopsWaiting(t *testing.T) {
 	for when, limits := range map[string][]time.Duration{
 		"at the deadline":        {time.Second, 40 * time.Second, time.Hour},
+		"instead of its error":   {time.Second},
 		"at its limit":           {110 * time.Second},
 		"at its default timeout": {40 * time.Second},
 	} {
@@ -154,7 +159,7 @@ func TestTryLockMustNotBreakInWhenItStopsWaiting(t *testing.T) {
 					_, failure := firstBroken(t, subject, "false while another process holds it")
 					require.Equal(t, then != "gives up", failure.Admitted, "%s\n%s", failure, failure.Calls)
 					require.Equal(t, failure.Admitted, failure.Cause == cause.BreaksIn)
-					require.Equal(t, failure.Admitted && when == "at the deadline", strings.Contains(failure.What, "deadline"))
+					require.Equal(t, failure.Admitted && !strings.HasPrefix(when, "at its"), strings.Contains(failure.What, "deadline"))
 				})
 			}
 		}
@@ -178,4 +183,31 @@ func TestOnlyACallThatHasWaitedIsSaidToHaveWaited(t *testing.T) {
 	_, failure := firstBroken(t, subject, "false while another process holds it")
 	require.Contains(t, failure.What, "after Unlock by a process that does not hold the lock")
 	require.Equal(t, "true", failure.Got)
+}
+
+// closable refuses correctly, but can't be used after an Unlock that has failed.
+type closable struct {
+	locks.Locker
+	err error
+}
+
+func (l *closable) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
+	if l.err != nil {
+		return false, l.err
+	}
+	return l.Locker.TryLock(ctx, ttl)
+}
+
+func (l *closable) Unlock(ctx context.Context) error {
+	l.err = l.Locker.Unlock(ctx)
+	return l.err
+}
+
+func TestAnotherErrorIsNotTakenForARefusal(t *testing.T) {
+	subject := locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
+		return &closable{Locker: simulations.Stages()[2].New(client, name)}
+	}}
+	broken, failure := firstBroken(t, subject, "false while another process holds it")
+	require.NotEmpty(t, broken)
+	require.False(t, failure.Cause.IsRefusalAsError(), failure)
 }

@@ -83,5 +83,6 @@ func (c Conclusion) scriptAdvice() []string {
 		return nil
 	}
 	return []string{i18n.Text("Redis replied NOSCRIPT to an EVALSHA, and the lock never sent that script, so it didn't run. " +
-		"Send it with EVAL after that reply: in go-redis, use Script.Run, or Script.Eval in a pipeline.")}
+		"Use EVAL, or a helper that sends the script after that reply: " +
+		"register_script in redis-py, or Script.Run in go-redis (Script.Eval in a pipeline).")}
 }
