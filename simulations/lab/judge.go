@@ -97,7 +97,7 @@ func (l *Lab) judgeReporter(lock userlock.Lock) func(userlock.Finding) {
 		case f.Cause != cause.TrySleeps:
 			notice(progressOf(lock, f))
 		case needsWarning:
-			l.warn(f.Message)
+			l.warn(f.Step)
 			needsWarning = false
 		}
 	}

@@ -163,7 +163,7 @@ func TestTheWarningAboutASleepAppearsOnceAndNotInAReplay(t *testing.T) {
 		var notices strings.Builder
 		report := (&Lab{Notices: &notices}).judgeReporter(userlock.Lock{Race: race})
 		for range 2 {
-			report(userlock.Finding{Cause: cause.TrySleeps, Message: "It sleeps."})
+			report(userlock.Finding{Cause: cause.TrySleeps, Step: "It sleeps."})
 		}
 		require.Equal(t, want, notices.String())
 	}

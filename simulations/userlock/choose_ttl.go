@@ -140,8 +140,10 @@ func (p *program) watchLease(t trial) trial {
 		}
 		if renewal == "" {
 			renewal = p.processes.AwaitCommandBetweenCalls(time.Until(end))
-			time.Sleep(restOfRenewal)
 			p.results.Choice.Waited = max(p.results.Choice.Waited, work)
+		}
+		if renewal != "" {
+			time.Sleep(restOfRenewal)
 		}
 		return renewal
 	})

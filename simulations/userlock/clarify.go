@@ -20,7 +20,7 @@ import (
 // clarify corrects a finding whose run alone would hide the cause of its violation, or the limit of its pass.
 func (s *session) clarify(f Finding) Finding {
 	switch {
-	case f.Cause == cause.DoesNotRelease && s.results.UnsentScript:
+	case f.Cause == cause.DoesNotRelease && s.unsentInFirstUse:
 		f.Cause = cause.UnsentScript
 	case f.Cause == cause.DoesNotRelease && s.Program == "": // a program chooses its own contexts
 		if s.releaseCause == "" {

@@ -54,6 +54,8 @@ func (l *scriptedLock) run(ctx context.Context, how, text string, args ...any) e
 	switch how {
 	case "Eval":
 		return script.Eval(ctx, l.client, keys, args...).Err()
+	case "wrong token":
+		args[0] = "wrong"
 	case "EvalSha":
 		return script.EvalSha(ctx, l.client, keys, args...).Err()
 	case "drops the error":
@@ -123,4 +125,9 @@ func TestAProgramsUnsentScriptIsNamed(t *testing.T) {
 		require.Equal(t, unsent, strings.Contains(strings.Join(c.Guidance, " "), "NOSCRIPT"), behaviour)
 		require.Empty(t, c.Last().Remark(), behaviour)
 	}
+}
+
+func TestAnUnsentRenewalDoesNotHideAnotherBugInTheRelease(t *testing.T) {
+	_, advice := concludeScripted(t, "EvalSha", "wrong token", "overrun")
+	require.Regexp(t, "Compare the key.*NOSCRIPT", advice)
 }

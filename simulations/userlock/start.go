@@ -111,6 +111,7 @@ func (p *executable) judge(ctx context.Context, r request, progress func(Finding
 
 // follow passes the current step to progress, four times a second until stop is closed.
 func (p *executable) follow(progress func(Finding), stop <-chan struct{}) {
+	warned := false
 	for {
 		select {
 		case <-stop:
@@ -118,7 +119,8 @@ func (p *executable) follow(progress func(Finding), stop <-chan struct{}) {
 		case <-time.After(time.Second / 4):
 		}
 		report, r, err := p.read()
-		if report.TrySleeps > 0 {
+		if report.TrySleeps > 0 && !warned {
+			warned = true
 			progress(sleepingTry(report.TrySleeps))
 		}
 		if err == nil && len(r.Findings) > 0 {
@@ -139,9 +141,9 @@ func (r results) currentStep() Finding {
 	return f
 }
 
-// sleepingTry is the progress that says why a program will be slow. It is not a step.
+// sleepingTry returns a title that says why a program will be slow.
 func sleepingTry(d time.Duration) Finding {
-	return Finding{Cause: cause.TrySleeps, Message: i18n.Sprintf(`A refused "try" sleeps for about %s, so judging can take an hour or more. `+
+	return Finding{Cause: cause.TrySleeps, Step: i18n.Sprintf(`A refused "try" sleeps for about %s, so judging can take an hour or more. `+
 		`Turn off the lock's retries, so that "try" returns false at once.`, trace.Seconds(d))}
 }
 

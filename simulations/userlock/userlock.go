@@ -77,9 +77,8 @@ const BuildStep = "go build"
 const maxStarts = 3
 
 // Run builds the lock and judges it. root is the folder of go.mod. Some times a second, Run passes the
-// current step to progress, which may be nil. A finding without a Step has a warning in its Message instead.
-// The result contains everything that is wrong with the lock; an error means that the judge could not do its work.
-// Judged.Conclude gives the verdict.
+// current step to progress, which may be nil. The result contains everything that is wrong with the lock;
+// an error means that the judge could not do its work. Judged.Conclude gives the verdict.
 //
 // Some things are tried more than once. These are the retries, from the outermost to the innermost:
 //

@@ -110,7 +110,7 @@ func TestProgressWarnsOfATryThatSleeps(t *testing.T) {
 		message := ""
 		_, _ = programWith(t, behaviour).Run(ctx, root, func(f Finding) {
 			if f.Cause == cause.TrySleeps {
-				message = f.Message
+				message = f.Title()
 			} else if f.Race != "" || f.Bounds != nil { // the warning comes before the first step
 				cancel()
 			}
@@ -131,4 +131,9 @@ func TestAnErrorForABusyLockGetsOneSentence(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAProgramIsNotToldToReturnNil(t *testing.T) {
+	judged := Judged{Findings: []Finding{{RuleName: ruleRefusal, Verdict: verdict.Broken, Cause: cause.RefusalIsError}}}
+	require.Contains(t, judged.Conclude(Lock{Program: "python3 adapter.py"}).Guidance[0], "return `false` instead")
 }

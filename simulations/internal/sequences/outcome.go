@@ -40,7 +40,7 @@ type violation struct {
 
 // violate keeps a violation if its promise is checked, and if it is the worst of the run.
 func (r *run) violate(v violation) {
-	if slices.ContainsFunc(r.processes, func(p *process) bool { return p.script == missing }) {
+	if v.severity != unjudged && slices.ContainsFunc(r.processes, func(p *process) bool { return p.script == missing }) {
 		v.severity, v.text = min(v.severity, cannotWork), withScriptAdvice(v.text)
 	}
 	checked := r.bounds.Check == nil || v.promise == judge.Sound || slices.Contains(r.bounds.Check, v.promise)
