@@ -79,16 +79,17 @@ func TestInterruptedCommandNeverReturns(t *testing.T) {
 
 // A dump of all goroutines needs more memory with each one that an earlier run has left blocked.
 func TestInterruptedRunsDoNotGetMoreExpensive(t *testing.T) {
+	const sample = 40 // with the race detector, sync.Pool drops buffers at random, so most runs allocate more
 	for name, interruption := range interruptions {
 		var allocated []uint64
-		for range 150 {
+		for range 140 + sample {
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
 			delegatingLock{}.play(t, interruption)
 			runtime.ReadMemStats(&after)
 			allocated = append(allocated, after.TotalAlloc-before.TotalAlloc)
 		}
-		first, last := slices.Min(allocated[:10]), slices.Min(allocated[len(allocated)-10:])
+		first, last := slices.Min(allocated[:sample]), slices.Min(allocated[len(allocated)-sample:])
 		require.Less(t, last, first+first/10, name)
 	}
 }
