@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"testing/synctest"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/frames"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/sim"
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
 	"redislocklab/simulations/trace"
@@ -231,8 +231,7 @@ func (r *run) retriesForHeldLock(o *lockObject, waited time.Duration) bool {
 	defer r.mu.Unlock()
 	held := o.name.owner != nil || !r.conventions.keyShows && len(r.server.Keys()) > 0
 	halfway := time.Since(r.began) - waited/2
-	namesLock := func(arg string) bool { return arg == o.name.key || strings.Contains(arg, o.name.text) }
 	return held && slices.ContainsFunc(r.log.entries, func(e entry) bool {
-		return e.Actor == o.process.name && e.At > halfway && slices.ContainsFunc(e.Command.Args, namesLock)
+		return e.Actor == o.process.name && e.At > halfway && sim.SendsForLock(trace.Trace{e.Event}, o.name.text, o.name.key)
 	})
 }
