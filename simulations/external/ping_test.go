@@ -6,10 +6,23 @@ import (
 
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/contract"
+	"redislocklab/simulations/locks"
 )
 
 // losingProcess returns a process in a call, which loses every DEL, and a function that connects a client to it.
 func losingProcess(t *testing.T) (p *process, connect func() *redis.Client) {
+	return processInCall(t, func(r *request) reply {
+		if r.commands[0][0] == "del" {
+			return reply{err: "ERR i/o timeout"}
+		}
+		return reply{values: []any{serverError("READONLY")}}
+	})
+}
+
+// processInCall is losingProcess with any answers to the requests.
+func processInCall(t *testing.T, answer func(*request) reply) (p *process, connect func() *redis.Client) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	p = newProcess()
@@ -19,12 +32,7 @@ func losingProcess(t *testing.T) (p *process, connect func() *redis.Client) {
 	go p.accept()
 	go func() {
 		for r := range p.requests {
-			p.execute(r, func() reply {
-				if r.commands[0][0] == "del" {
-					return reply{err: "ERR i/o timeout"}
-				}
-				return reply{values: []any{serverError("READONLY")}}
-			})
+			p.execute(r, func() reply { return answer(r) })
 		}
 	}()
 	return p, func() *redis.Client {
@@ -60,6 +68,32 @@ func TestPingFailsOnlyAfterALostRequestOfTheSameCall(t *testing.T) {
 			test.then(p, client)
 			require.Equal(t, test.fails, client.Ping(ctx).Err() != nil)
 		})
+	}
+}
+
+func TestPingFailsOnlyIfTheRequestNeverReachedRedis(t *testing.T) {
+	ctx := t.Context()
+	twoCommands := func(p redis.Pipeliner) error { p.Incr(ctx, "key"); p.Incr(ctx, "key"); return nil }
+	for name, send := range map[string]func(*redis.Client) error{
+		"a command":     func(c *redis.Client) error { return c.Incr(ctx, "key").Err() },
+		"a script":      func(c *redis.Client) error { return c.Eval(ctx, "redis.call('INCR', KEYS[1])", []string{"key"}).Err() },
+		"a pipeline":    func(c *redis.Client) error { _, err := c.Pipelined(ctx, twoCommands); return err },
+		"a transaction": func(c *redis.Client) error { _, err := c.TxPipelined(ctx, twoCommands); return err },
+	} {
+		for lost, fault := range map[string]func(*contract.Wire){"request": (*contract.Wire).Cut, "reply": (*contract.Wire).LoseReply} {
+			t.Run(name+" loses its "+lost, func(t *testing.T) {
+				locks.WithRedis(func(connectToRedis func() redis.UniversalClient) {
+					simulated := connectToRedis()
+					fault(contract.NewWire(t, simulated))
+					server := newUpstream(simulated, "")
+					_, connect := processInCall(t, func(r *request) reply { return execute(ctx, server, r) })
+					client := connect()
+					require.ErrorContains(t, send(client), contract.ErrCut.Error())
+					require.Equal(t, lost == "reply", connectToRedis().Exists(ctx, "key").Val() == 1)
+					require.Equal(t, lost == "reply", client.Ping(ctx).Err() == nil)
+				})
+			})
+		}
 	}
 }
 

@@ -136,9 +136,19 @@ func (p *limitedProgram) try(ctx context.Context, ttl time.Duration) (bool, erro
 	for p.has("never returns") {
 		p.Get(ctx, p.key)
 	}
-	owner, err := p.Do(ctx, append([]any{"set", p.key, p.token, "nx", "get"}, expiry...)...).Text()
+	if p.has("retries after PING") && !p.held {
+		p.token = rand.Text() // so only the retry can recognize the key
+	}
+	set := append([]any{"set", p.key, p.token, "nx", "get"}, expiry...)
+	owner, err := p.Do(ctx, set...).Text()
+	if p.has("retries after PING") && err != nil && !errors.Is(err, redis.Nil) && p.Ping(ctx).Err() == nil {
+		owner, err = p.Do(ctx, set...).Text()
+	}
 	if errors.Is(err, redis.Nil) {
 		return true, nil
+	}
+	if p.has("refuses with an error") && err == nil && owner != p.token {
+		return false, errors.New("the lock is busy")
 	}
 	return owner == p.token, err
 }
