@@ -9,12 +9,14 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/commands"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/embedded"
 	"redislocklab/simulations/external"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/maven"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
@@ -29,11 +31,13 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// judge does what make judge does, and returns the verdict of each race.
+// judge does what make judge does, and returns the verdict of each race. Our own adapters must not get a warning.
 func judge(t *testing.T, lock userlock.Lock) (c userlock.Conclusion, races map[string]verdict.Verdict) {
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
-	judged, err := lock.Run(t.Context(), root, nil)
+	judged, err := lock.Run(t.Context(), root, func(f userlock.Finding) {
+		assert.NotEqual(t, cause.SlowProgram, f.Cause, f.Step)
+	})
 	require.NoError(t, err)
 	require.Empty(t, judged.Reason+judged.Crash)
 	races = map[string]verdict.Verdict{}

@@ -1,16 +1,20 @@
 package userlock
 
 import (
+	"context"
 	"encoding/json"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/explorer"
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/realredis"
 	"redislocklab/simulations/verdict"
@@ -30,6 +34,26 @@ func concludeLock(t *testing.T, lock Lock) Conclusion {
 		}
 	}
 	return c
+}
+
+func TestProgressSaysWhyAProgramIsRestarted(t *testing.T) {
+	testlevel.Long(t)
+	for words, want := range map[string]int{"": 0, "plain delete": 0, "refuses with an error": 1, "remembers the holder": 1} {
+		t.Run(words, func(t *testing.T) {
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			warnings := 0
+			_, err := programWith(t, limitedPrefix+words).Run(ctx, root, func(f Finding) {
+				if f.Cause == cause.SlowProgram {
+					warnings++
+					assert.Regexp(t, `restarts it.*"try" returns false.*"new" clears`, f.Title())
+					time.AfterFunc(time.Second, cancel) // the rest takes minutes
+				}
+			})
+			require.Equal(t, want, warnings)
+			require.True(t, err == nil || want > 0, err)
+		})
+	}
 }
 
 func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
