@@ -8,6 +8,8 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/contract"
 	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/verdict"
 )
 
 // afterFailedSet returns an exercise's answer that runs this code when its SET has failed.
@@ -83,11 +85,36 @@ func TestUnsafeRecoveryFails(t *testing.T) {
 
 // Other mistakes can break the rule about recovery too, but its sentence wouldn't explain them.
 func TestRecoveryIsCheckedLast(t *testing.T) {
+	const recovery = "recovery after a lost reply"
 	for _, stage := range simulations.Stages() {
 		rules := contract.ExerciseRules(stage)
-		for _, e := range Exercises() {
-			require.Contains(t, e.checklist().LastRules, rules[len(rules)-1].Name, "exercise %d", e.Number)
+		require.Equal(t, recovery, rules[len(rules)-1].Name, stage.Name)
+	}
+	for _, e := range Exercises() {
+		require.Contains(t, e.checklist().LastRules, recovery, "exercise %d", e.Number)
+	}
+}
+
+// A learner runs a failure's schedule again after correcting the lock.
+func TestReplayOfAFaultBlamesOnlyAWrongLock(t *testing.T) {
+	testlevel.Long(t)
+	for _, exercise := range []int{3, 7} {
+		run := func(a answer, schedule string) userlock.Finding {
+			judged, err := All()[exercise-1].Run(t.Context(), root, Request{Files: a.files(t), Schedule: schedule})
+			require.NoError(t, err)
+			require.NotEmpty(t, judged.Last().Verdict, judged.Compiler)
+			return judged.Last()
 		}
+		correct := answer{exercise: exercise, solved: true}
+		for _, wrong := range []answer{
+			afterFailedSet(exercise, "GET and DEL", ifKeyHasToken+"token { "+deleteKey+" }"),
+			afterFailedRelease(exercise, "DEL", deleteKey),
+		} {
+			found := run(wrong, "")
+			require.Equal(t, found.Run.Violation, run(wrong, found.Replay()).Run.Violation, found.Replay())
+			require.NotEqual(t, verdict.Broken, run(correct, found.Replay()).Verdict, found.Replay())
+		}
+		require.Equal(t, verdict.Stopped, run(correct, "AAABBB").Verdict, "a saved schedule still has three processes")
 	}
 }
 
