@@ -1,11 +1,15 @@
 package peers
 
 import (
+	"context"
+	"errors"
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/testlevel"
 	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
@@ -42,4 +46,29 @@ func TestPrintedAdapter(t *testing.T) {
 	c := judged.Conclude(lock)
 	require.Equal(t, verdict.Holds, c.Verdict, c.Compiler+c.Reason)
 	require.NotContains(t, strings.Join(c.Assumptions, " "), "TryLock waits")
+}
+
+// Readers copy these adapters, so they must not keep a lock from an earlier run, which makes the judge restart them.
+func TestProgramAdaptersGetNoWarning(t *testing.T) {
+	testlevel.Long(t)
+	folder, err := os.Getwd()
+	require.NoError(t, err)
+	for _, c := range programColumns() {
+		if c.program.language == java { // these take minutes; package external judges two of them
+			continue
+		}
+		t.Run(c.Name, func(t *testing.T) {
+			c.program.start(t, t) // installs the library, or skips the test
+			ctx, cancel := context.WithCancelCause(t.Context())
+			defer cancel(nil)
+			lock := userlock.Lock{Program: c.program.command, Dir: folder, Bounds: userlock.DefaultBounds(), Length: userlock.DefaultLength()}
+			judged, err := lock.Run(ctx, root, func(f userlock.Finding) {
+				if f.Cause == cause.SlowProgram {
+					cancel(errors.New(f.Step))
+				}
+			})
+			require.NoError(t, errors.Join(context.Cause(ctx), err))
+			require.True(t, judged.Ran(), judged.Reason+judged.Crash)
+		})
+	}
 }

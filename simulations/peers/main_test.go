@@ -11,6 +11,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/userlock"
 	"redislocklab/simulations/verdict"
 )
 
@@ -21,6 +22,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	userlock.Main() // it is also the judge of the adapters
 	flag.Parse()
 	if err := flag.Set("test.parallel", "8"); err != nil { // races in real time mostly wait
 		panic(err)

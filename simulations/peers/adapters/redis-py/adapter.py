@@ -10,6 +10,7 @@ while True:
     try:
         if call == "new":
             name, result = "lock:{%s}" % argument, "ok lock"
+            lock = client.lock(name)  # or "unlock" could release the lock of an earlier run
         elif call == "unlock":
             lock.release()
         else:

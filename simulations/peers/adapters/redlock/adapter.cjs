@@ -13,6 +13,7 @@ async function run() {
     try {
       if (call === "new") {
         key = `lock:{${argument}}`;
+        lock = undefined; // or "unlock" could release the lock of an earlier run
         result = "ok lock";
       } else if (call === "unlock") await lock.unlock();
       else {
