@@ -56,24 +56,26 @@ func failing(story string, a answer) answer {
 func TestUnsafeRecoveryFails(t *testing.T) {
 	testlevel.Long(t)
 	const (
-		deleted      = "the other holder's key after the lost reply: expected it to stay"
+		inTryLock    = "key after TryLock lost a reply: expected it to stay"
+		inLock       = "key after Lock lost a reply: expected it to stay"
+		inUnlock     = "key after Unlock lost a reply: expected it to stay"
 		takesAnyKey  = "if l.client.Exists(ctx, key(l.name)).Val() == 1 { return true, nil }"
 		inBackground = "time.AfterFunc(time.Millisecond, func() { " + deleteKey + " })"
 	)
 	all := []answer{
-		failing(deleted, afterFailedSet(2, "a cleanup in the background", inBackground)),
-		failing(deleted, afterFailedRelease(2, "a fallback in the background", inBackground)),
+		failing(inTryLock, afterFailedSet(2, "a cleanup in the background", inBackground)),
+		failing(inUnlock, afterFailedRelease(2, "a fallback in the background", inBackground)),
 	}
 	for exercise := 1; exercise <= 8; exercise++ {
 		all = append(all,
-			failing(deleted, afterFailedSet(exercise, "a cleanup with DEL", deleteKey)),
+			failing(inTryLock, afterFailedSet(exercise, "a cleanup with DEL", deleteKey)),
 			failing("expected false, got true", afterFailedSet(exercise, "any key counts as ours", takesAnyKey)))
 		if exercise > 1 {
-			all = append(all, failing(deleted, afterFailedRelease(exercise, "a fallback to DEL", deleteKey)))
+			all = append(all, failing(inUnlock, afterFailedRelease(exercise, "a fallback to DEL", deleteKey)))
 		}
 	}
 	for _, exercise := range []int{4, 5, 8} {
-		all = append(all, failing(deleted, afterFailedWait(exercise, "a cleanup in Lock", deleteKey)))
+		all = append(all, failing(inLock, afterFailedWait(exercise, "a cleanup in Lock", deleteKey)))
 	}
 	for _, exercise := range []int{3, 7} {
 		all = append(all,
