@@ -2,9 +2,9 @@
 // are conventions of this project's locks, which their doc comments state. The package does not depend on worlds
 // or races. Start with Test in this file. common.go, input.go, token.go and concurrent.go have the rules for all
 // locks, waiting.go and network.go those for a lock that waits, and context.go those for a lock with a Context.
-// Only the exercises check those in exercises.go, giving_up.go, handoff.go and renewal.go. process.go has the processes
-// of a rule, check.go says how it fails, and transcript.go records the commands before that. refusal.go tells a second holder
-// from a TryLock that waits. wire.go and delay.go inject network faults into a client.
+// Only the exercises check those in exercises.go, giving_up.go, handoff.go, recovery.go and renewal.go. process.go has
+// the processes of a rule, check.go says how it fails, and transcript.go records the commands before that. refusal.go
+// tells a second holder from a TryLock that waits. wire.go and delay.go inject network faults into a client.
 //
 // This package is the lab's own machinery; simulations/README.md names the packages to import.
 package contract

@@ -260,15 +260,15 @@ func stepProgress(e workshop.Exercise, j userlock.Judged) (text string) {
 	return text
 }
 
-// failsOutsideSteps reports whether the failed check is one that the starter passes: the contract, an earlier race, or
-// the promise of a prompt handoff in an exercise that is not about it.
+// failsOutsideSteps reports whether the failure is not about the work of the open step, which must exist. Such a failure is
+// in the contract, in a race that the starter passes, or in a promise that isn't the step's.
 func failsOutsideSteps(e workshop.Exercise, j userlock.Judged) bool {
 	last := j.Last()
+	if last.Invariant != "" && last.Invariant != judge.Sound && last.Invariant != e.Steps[stepsDone(e, j)].Promise {
+		return true
+	}
 	if last.Race != "" {
 		return slices.Contains(e.Earlier, last.Race)
-	}
-	if last.Invariant == judge.BoundedWait && e.Number == pollingExercise {
-		return true
 	}
 	return last.Step != "" && last.Group == 0 && last.Bounds == nil
 }

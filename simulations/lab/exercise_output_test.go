@@ -46,8 +46,21 @@ func TestOnlyAFailedCheckOfAStepOpensIt(t *testing.T) {
 			own.Step = "a check"
 			require.NotEmpty(t, progress(own))
 		}
-		slowWaiter := userlock.Finding{Step: "a check", Bounds: &explorer.Bounds{}, Invariant: judge.BoundedWait}
-		require.Equal(t, e.Number == 4, progress(slowWaiter) != "", "only exercise 4 is about the waiter")
+	}
+}
+
+func TestOnlyTheOpenStepsPromiseKeepsItOpen(t *testing.T) {
+	for number, own := range map[int]judge.Invariant{4: judge.BoundedWait, 5: judge.Told} {
+		e := workshop.Exercises()[number-1]
+		var passed []userlock.Finding
+		for _, step := range e.Steps[:len(e.Steps)-1] {
+			passed = append(passed, userlock.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
+		}
+		for _, promise := range []judge.Invariant{judge.OwnerOnly, judge.Exclusion, judge.NoOrphan, judge.BoundedWait, judge.Told} {
+			failed := userlock.Finding{Step: "a check", Verdict: verdict.Broken, Bounds: &explorer.Bounds{}, Invariant: promise}
+			text := stepProgress(e, userlock.Judged{Findings: append(passed, failed)})
+			require.Equal(t, promise == own, strings.Contains(text, "not done yet"), "exercise %d, %s: %s", number, promise, text)
+		}
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	pollingExercise = 5 // its Lock may poll, and belongs to none of its steps
+	pollingExercise = 5 // its Lock may poll
 	slowExploration = 5 * time.Second
 )
 

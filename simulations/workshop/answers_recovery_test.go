@@ -1,6 +1,7 @@
 package workshop
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -44,14 +45,35 @@ func afterFailedWait(exercise int, name, code string) answer {
 	return answer{exercise: exercise, name: name, solved: true, edits: wrapLock(body)}
 }
 
-// failing expects the rule about recovery to fail with this story. Exercises 3 and 7 show a timeline first.
+// afterFailedRenewal returns exercise 5's answer whose watchdog counts its failures and runs this code after each one.
+func afterFailedRenewal(name, code string) answer {
+	return answer{exercise: 5, name: name, solved: true, edits: []edit{
+		{"defer ticker.Stop()", "defer ticker.Stop()\nfailures := 0"},
+		{"case err != nil: // try again in the next iteration", "case err != nil:\nfailures++\n" + code},
+	}}
+}
+
+// failing expects the rule about recovery to fail with this story.
 func failing(story string, a answer) answer {
 	a.breaks, a.rule, a.story = "the rest of the contract", "After an error", story
-	if a.exercise == 3 || a.exercise == 7 {
-		a.breaks, a.rule, a.story = afterError.String(), "", ""
-	}
 	return a
 }
+
+// explored expects the exploration of errors to show a timeline, with the same advice as the rule.
+func explored(a answer) answer {
+	a.breaks, a.advice = afterError.String(), "It is enough to return the error"
+	return a
+}
+
+// unsafe expects a timeline in the exercises that explore errors, and the rule in the others.
+func unsafe(story string, a answer) answer {
+	if slices.Contains(atomicExercises, a.exercise) {
+		return explored(a)
+	}
+	return failing(story, a)
+}
+
+var atomicExercises = []int{3, 4, 5, 7, 8}
 
 func TestUnsafeRecoveryFails(t *testing.T) {
 	testlevel.Long(t)
@@ -59,30 +81,86 @@ func TestUnsafeRecoveryFails(t *testing.T) {
 		inTryLock    = "key after TryLock lost a reply: expected it to stay"
 		inLock       = "key after Lock lost a reply: expected it to stay"
 		inUnlock     = "key after Unlock lost a reply: expected it to stay"
+		inWatchdog   = "key after a renewal lost its reply: expected it to stay"
+		onlyOthers   = `l.client.Eval(w.ctx, "if redis.call('GET', KEYS[1]) ~= ARGV[1] then redis.call('DEL', KEYS[1]) end return 0", []string{key(l.name)}, token)`
 		takesAnyKey  = "if l.client.Exists(ctx, key(l.name)).Val() == 1 { return true, nil }"
 		inBackground = "time.AfterFunc(time.Millisecond, func() { " + deleteKey + " })"
 	)
 	all := []answer{
 		failing(inTryLock, afterFailedSet(2, "a cleanup in the background", inBackground)),
 		failing(inUnlock, afterFailedRelease(2, "a fallback in the background", inBackground)),
+		failing("got another value", afterFailedSet(2, "a cleanup that overwrites", `l.client.Set(ctx, key(l.name), "", redis.KeepTTL)`)),
+		failing("got another TTL", afterFailedSet(1, "a cleanup that shortens the lease", "l.client.PExpire(ctx, key(l.name), ttl)")),
+		failing("got another TTL", afterFailedSet(2, "a cleanup that extends the lease", "l.client.Expire(ctx, key(l.name), time.Hour)")),
+		failing(inUnlock, answer{exercise: 2, name: "only the DEL is repeated", solved: true, edits: []edit{
+			{"return l.client.Del(", "if n, err := " + deleteKey + ".Result(); err == nil { return n, nil }\nreturn l.client.Del("},
+		}}),
+		failing(inUnlock, answer{exercise: 2, name: "a second Unlock that skips the check", solved: true, edits: []edit{
+			{"type Lock struct {", "type Lock struct {\nchecked string"},
+			{"owner, err := l.client.Get(", "if l.checked == token { return " + deleteKey + ".Result() }\nowner, err := l.client.Get("},
+			{"// Stage 3 fixes this gap", "l.checked = token\n//"},
+		}}),
+		failing(inLock, answer{exercise: 4, name: "a cleanup after a failed PTTL", solved: true, edits: []edit{
+			{"PTTL(ctx, key(l.name)).Result()", "PTTL(ctx, key(l.name)).Result()" + onError(deleteKey)},
+		}}),
+		failing(inWatchdog, afterFailedRenewal("DEL after two failed renewals", "if failures == 2 && ttl < time.Second { "+onlyOthers+" }")),
+		failing(inWatchdog, afterFailedRenewal("DEL if a read succeeds after a failed renewal",
+			"if ttl < time.Second && l.client.Exists(w.ctx, key(l.name)).Val() == 1 { "+onlyOthers+" }")),
 	}
 	for exercise := 1; exercise <= 8; exercise++ {
 		all = append(all,
-			failing(inTryLock, afterFailedSet(exercise, "a cleanup with DEL", deleteKey)),
-			failing("expected false, got true", afterFailedSet(exercise, "any key counts as ours", takesAnyKey)))
+			unsafe(inTryLock, afterFailedSet(exercise, "a cleanup with DEL", deleteKey)),
+			unsafe("expected false, got true", afterFailedSet(exercise, "any key counts as ours", takesAnyKey)))
 		if exercise > 1 {
-			all = append(all, failing(inUnlock, afterFailedRelease(exercise, "a fallback to DEL", deleteKey)))
+			all = append(all, unsafe(inUnlock, afterFailedRelease(exercise, "a fallback to DEL", deleteKey)))
 		}
 	}
 	for _, exercise := range []int{4, 5, 8} {
 		all = append(all, failing(inLock, afterFailedWait(exercise, "a cleanup in Lock", deleteKey)))
 	}
-	for _, exercise := range []int{3, 7} {
+	for _, exercise := range atomicExercises {
 		all = append(all,
-			failing("", afterFailedSet(exercise, "a cleanup with GET and DEL", ifKeyHasToken+"token { "+deleteKey+" }")),
-			failing("", afterFailedRelease(exercise, "a fallback to GET and DEL", ifKeyHasToken+"l.token { "+deleteKey+" }")))
+			explored(afterFailedSet(exercise, "a cleanup with GET and DEL", ifKeyHasToken+"token { "+deleteKey+" }")),
+			explored(afterFailedRelease(exercise, "a fallback to GET and DEL", ifKeyHasToken+"l.token { "+deleteKey+" }")))
 	}
 	checkAnswers(t, all)
+}
+
+func TestReadIsNoRenewal(t *testing.T) {
+	testlevel.Long(t)
+	var all []answer
+	for name, found := range map[string]string{
+		"GET": "l.client.Get(w.ctx, key(l.name)).Val() == token", "EXISTS": "l.client.Exists(w.ctx, key(l.name)).Val() == 1",
+	} {
+		a := afterFailedRenewal(name+" counts as a renewal", "if "+found+" { "+resetTimer+" }")
+		a.breaks, a.rule = "the rules of step 3", "Only a successful renewal"
+		all = append(all, a)
+	}
+	checkAnswers(t, all)
+}
+
+func TestResultNamesTheMistakeAfterAnError(t *testing.T) {
+	testlevel.Long(t)
+	noRetry := func(name, code string) answer {
+		a := afterFailedRenewal(name, "if w.ctx.Err() == nil && !errors.Is(err, context.Canceled) { "+code+" }")
+		a.breaks, a.advice = "the rules of step 3", "must not stop or sleep"
+		return a
+	}
+	fallback := afterFailedRenewal("a fallback to PEXPIRE", "l.client.PExpire(context.Background(), key(l.name), ttl)")
+	fallback.breaks, fallback.advice = everyPromise.String(), "wait for the next renewal"
+	checkAnswers(t, []answer{
+		noRetry("a watchdog that gives up", "time.Sleep(timeLeft(sent, ttl))\nreturn"),
+		noRetry("a watchdog that sleeps", "time.Sleep(600 * time.Millisecond)"),
+		fallback,
+		{
+			exercise: 4, name: "a subscription that stays after an error", solved: true,
+			crash: "leaves a subscription open", rule: "Close it on every return path",
+			edits: []edit{
+				{"defer wake.Close()", "failed := false\ndefer func() { if !failed { wake.Close() } }()"},
+				{"PTTL(ctx, key(l.name)).Result()", "PTTL(ctx, key(l.name)).Result()\nfailed = err != nil && ctx.Err() == nil"},
+			},
+		},
+	})
 }
 
 // Other mistakes can break the rule about recovery too, but its sentence wouldn't explain them.
@@ -135,8 +213,12 @@ func TestSafeRecoveryPasses(t *testing.T) {
 		afterFailedRelease(4, "a repeated release", release),
 		afterFailedRelease(5, "a repeated release", release),
 		afterFailedWait(4, "a repeated wait", "return l.wait(ctx, ttl)"),
+		afterFailedRenewal("a repeated renewal", "extend.Run(w.ctx, l.client, []string{key(l.name)}, token, ttl.Milliseconds())"),
+		{exercise: 5, name: "a release when the lock is lost", solved: true, edits: []edit{
+			{"w.cancel(ErrLost)\n\t})", "w.cancel(ErrLost)\n_, _ = l.release(context.Background(), token)\n})"},
+		}},
 	}
-	for _, exercise := range []int{3, 4, 5, 7, 8} {
+	for _, exercise := range atomicExercises {
 		all = append(all, afterFailedSet(exercise, "a cleanup that checks the token", deleteIfOurs+"[]string{key(l.name)}, token)"))
 	}
 	checkAnswers(t, all)

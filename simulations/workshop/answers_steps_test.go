@@ -167,7 +167,7 @@ var mutexBeforeRenewal = edit{"sent = time.Now()", "l.busy.Lock()\nsent = time.N
 
 func needsMutex(when, advice string, edits ...edit) answer {
 	a := afterStep3("a watchdog that needs Unlock's mutex "+when, "the rules of step 2", advice, edits...)
-	a.rule = "must not need a mutex"
+	a.rule = "or for a mutex"
 	return a
 }
 

@@ -44,6 +44,19 @@ func sellsAnyway(retries func(error) bool) shopcheck.Buy {
 	})
 }
 
+func deletesIfUnlockFails(ctx context.Context, client *redis.Client, db shop.GuardedDB, order shop.Order) error {
+	lock := lua.New(client, "stock")
+	if taken, err := lock.TryLock(ctx, 10*time.Second); !taken {
+		return errors.Join(shop.ErrBusy, err)
+	}
+	defer func() {
+		if lock.Unlock(ctx) != nil {
+			client.Del(ctx, "lock:{stock}")
+		}
+	}()
+	return shop.Sell(ctx, shopcheck.Plain(db), order)
+}
+
 // afterFailedCommit is a correct handler, until it guesses what the error of a commit means.
 func afterFailedCommit(guess func(context.Context, shop.GuardedDB, error) error) shopcheck.Buy {
 	return func(ctx context.Context, _ *redis.Client, db shop.GuardedDB, order shop.Order) error {
@@ -113,5 +126,17 @@ func TestNearMisses(t *testing.T) {
 		again, err := e.Check(t, handler, s, result.Schedule)
 		require.NoError(t, err)
 		require.Equal(t, result.Failure, again.Failure)
+	}
+}
+
+func TestHandlerMustNotDeleteTheKeyIfUnlockFails(t *testing.T) {
+	handler := shopcheck.Handler{New: func(int) shopcheck.Buy { return deletesIfUnlockFails }}
+	for number := 9; number <= 13; number++ {
+		e, _ := shopcheck.ExerciseIn(All()[number-1].Folder)
+		s, err := e.FindSituation("lost-unlock")
+		require.NoError(t, err)
+		result, err := e.Check(t, handler, s, "")
+		require.NoError(t, err)
+		require.Contains(t, result.Failure, "the lock that B holds", "exercise %d", number)
 	}
 }

@@ -9,12 +9,13 @@ import (
 	"redislocklab/simulations/internal/cause"
 	"redislocklab/simulations/internal/i18n"
 	"redislocklab/simulations/internal/sim"
+	"redislocklab/simulations/judge"
 	"redislocklab/simulations/trace"
 	"redislocklab/simulations/userlock"
 )
 
-// timingMistake says why a waiter slept through a release, or why a holder was not told of its loss. It states only what
-// the events of the run show, and returns "" if they show none of the usual causes.
+// timingMistake says why a waiter slept through a release, why a holder was not told of its loss, or why a process used
+// another holder's key. It states only what the events of the run show, and returns "" if they show none of the usual causes.
 func timingMistake(f userlock.Finding) string {
 	if f.Run == nil || len(f.Run.Trace) == 0 {
 		return ""
@@ -25,6 +26,8 @@ func timingMistake(f userlock.Finding) string {
 		return cmp.Or(differentChannels(run), missedRelease(run, end.Against-1), silentRelease(run, end.Against-1))
 	case end.Conflict.Kind == trace.LossNotReported && end.Kind == trace.LeaseEnded:
 		return unnoticedExpiry(run[:len(run)-1], end)
+	case f.Invariant == judge.OwnerOnly, end.Conflict.Kind == trace.NeverAcquired:
+		return unsafeRecovery(run, end.Actor)
 	}
 	return ""
 }
@@ -37,6 +40,18 @@ func (e Exercise) slowWaiter(f userlock.Finding) string {
 	}
 	return i18n.Text("The mistake is in Lock, not in the watchdog: a waiter must acquire a free lock in less than half a second. " +
 		"If Lock polls, shorten the pause between its attempts.")
+}
+
+// unsafeRecovery gives advice if one of the process's commands has failed, or returns "".
+func unsafeRecovery(run trace.Trace, process string) string {
+	if !slices.ContainsFunc(run, func(e trace.Event) bool {
+		return e.Actor == process && (e.Kind == trace.Lost || e.Kind == trace.ReplyLost)
+	}) {
+		return ""
+	}
+	return i18n.Text("After an error, the key may belong to another process, so don't count it as acquired, " +
+		"and change it only with a script that checks the token. " +
+		"It is enough to return the error, or in a watchdog to wait for the next renewal.")
 }
 
 // skippedRelease lists what can prevent a release if a Lock that gave up has left its key behind, or returns "".

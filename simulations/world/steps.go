@@ -20,7 +20,7 @@ func (w *World) ByStep(program func(*Process)) *Steps {
 	s := &Steps{w}
 	w.setDriver(stepsDriver{baseDriver{w}, s})
 	for _, a := range w.actors {
-		a.process.StartProgram(func(t *sim.RunToken) { program(&Process{a, t}) })
+		a.process.StartProgram(func(t *sim.RunToken) { program(&Process{actor: a, token: t}) })
 	}
 	return s
 }
@@ -159,14 +159,15 @@ func (w *World) nextDeadline() (next time.Duration) {
 
 // Process is an Actor as its program sees it. See World.ByStep.
 type Process struct {
-	actor *Actor
-	token *sim.RunToken
+	NoWaiting bool // it treats its lock as one without Lock(ctx, ttl)
+	actor     *Actor
+	token     *sim.RunToken
 }
 
-// Waits reports whether its lock has Lock(ctx, ttl).
+// Waits reports whether it acquires the lock with Lock(ctx, ttl).
 func (p *Process) Waits() bool {
 	_, waits := p.actor.lock.(locks.Waiter)
-	return waits
+	return waits && !p.NoWaiting
 }
 
 // StartsLate reports whether its first request will be late, on the only server of the lock. A program that
@@ -203,8 +204,8 @@ func (p *Process) Write() {
 	p.actor.wrote = true
 }
 
-// Unlock releases the lock. A lock with Lock(ctx, ttl) gets a context that has ended, as if it were that of
-// the wait: it must release all the same.
+// Unlock releases the lock. A process that waits passes a context that is done, as if it were that of the wait:
+// the lock must release all the same.
 func (p *Process) Unlock() error {
 	ctx := p.actor.ctx
 	if p.Waits() {

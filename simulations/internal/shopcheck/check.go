@@ -21,6 +21,7 @@
 //
 // Some of them try more:
 //
+//   - lost-unlock (9 to 13): the next buyer arrives just as a sale ends, with one preemption, and any one reply of Redis is lost.
 //   - late (9 to 11): two requests overlap, with one preemption. A process can be delayed by up to a second while the other
 //     sleeps, at most twice in a run.
 //   - second-visit, double-click (11, 13, 14): one buyer orders twice, later or at the same time.
