@@ -14,16 +14,16 @@
 // confirmed.
 //
 // lock.lua either acquires the lock or joins the queue and returns the time
-// until the holder's lease expires. unlock.lua pops waiters from the front of
-// the queue until one of them receives its message.
+// until the lease expires, plus a millisecond for each waiter ahead. unlock.lua
+// pops waiters from the front of the queue until one receives its message.
 //
 // The queue does not make the lock fair, because a newcomer can acquire it
 // before the woken waiter does. A holder that crashes wakes no one, so each
 // waiter also retries when the lease expires (see retry.go).
 //
-// A client that subscribes to a matching pattern, as with PSUBSCRIBE *, also
-// counts as a receiver in unlock.lua. If the first waiter has died, the release
-// then wakes no other waiter, and the next one can sleep for up to ten seconds.
+// A frozen waiter still counts as a receiver, and so does a dead one if a client
+// uses PSUBSCRIBE *. The next waiter then sleeps until its own retry. Its release
+// wakes all waiters, and only the live ones join the queue again.
 //
 // # Late and lost replies
 //

@@ -96,7 +96,7 @@ var mutants = []mutant{
 		{"subscription.go", "ChannelWithSubscriptions()", "Channel()"},
 	}},
 	{"a wake-up for a waiter that died", 4, judge.BoundedWait, explorer.Bounds{Actors: 3, Expiries: -1, Faults: 1}, []edit{
-		{"unlock.lua", "if type(receivers) == 'number' and receivers > 0 then", "if receivers then"},
+		{"unlock.lua", "type(receivers) == 'number' and receivers > 0", "receivers"},
 	}},
 	{"a waiter sleeps past its budget", 4, judge.BoundedWait, explorer.Bounds{Expiries: 2}, []edit{
 		{"lock.go", "l.acquire(ctx, ttl, l.orAbandon(l.wait))", "l.acquire(context.WithoutCancel(ctx), ttl, l.orAbandon(l.wait))"},

@@ -99,4 +99,5 @@ var roles = map[string]func(){
 	"locker":   runLocker,
 	"intruder": runIntruder,
 	"frozen":   runFrozenHolder,
+	"waiters":  runWaiters,
 }
