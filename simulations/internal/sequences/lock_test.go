@@ -60,6 +60,7 @@ const (
 	errorCountsAsRenewal
 	fenceExpires
 	fenceOfTheDay
+	repeatsTimer          // it has a timer that sets itself again, and no goroutine
 	fenceFromStoppedClock // correct in a program, whose clock is not the simulated one
 )
 
@@ -78,6 +79,9 @@ func subjectWith(traits ...trait) locks.Subject {
 			l := &testLock{traits: traits, shared: shared, client: client, key: "lock:{" + name + "}", stop: func() {}}
 			if l.has(ticks) {
 				go l.tick()
+			}
+			if l.has(repeatsTimer) {
+				setTimer()
 			}
 			switch {
 			case l.has(hiddenKey):
@@ -236,6 +240,8 @@ func (l *testLock) nextFence(ctx context.Context) (int64, error) {
 	}
 	return l.client.Incr(ctx, counter).Result()
 }
+
+func setTimer() { time.AfterFunc(5*time.Second, setTimer) }
 
 func (l *testLock) tick() {
 	for range time.Tick(time.Second) {

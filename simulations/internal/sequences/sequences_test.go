@@ -138,10 +138,14 @@ func TestAYearPassesForEveryKindOfLock(t *testing.T) {
 		"ticker":                 {[]trait{fences, ticks, fenceFromClock}, verdict.Holds},
 		"ticker, coarse clock":   {[]trait{fences, ticks, fenceFromStoppedClock}, verdict.Holds},
 		"ticker, and a bug":      {[]trait{fences, ticks, fenceExpires}, verdict.Broken},
+		"timer":                  {[]trait{repeatsTimer}, verdict.Holds},
+		"timer, and a counter":   {[]trait{fences, repeatsTimer}, verdict.Holds},
+		"timer, and a bug":       {[]trait{fences, repeatsTimer, fenceExpires}, verdict.Broken},
 	} {
 		found, err := sequences.Replay(t, subjectWith(test.traits...), upTo(3), "Seq:a1.try,year,b1.try")
 		require.NoError(t, err)
 		require.Equal(t, test.want, found.Verdict, "%s\n%s", name, found)
+		require.NotEqual(t, judge.Sound, found.Violation.Invariant, name)
 		require.Less(t, found.Trace[len(found.Trace)-1].At, time.Hour, name)
 	}
 }
