@@ -151,7 +151,7 @@ func TestHintsAfterAPrefixOfTheBestMove(t *testing.T) {
 		bounds      explorer.Bounds
 		best, moves string
 	}{
-		{levels[0], explorer.Bounds{Faults: 1, Check: []judge.Invariant{judge.NoOrphan}}, "ArA", "A"},
+		{levels[0], explorer.Bounds{Faults: 1, Check: []judge.Invariant{judge.Honest}}, "ArA", "A"},
 		{levels[4], explorer.Bounds{Check: []judge.Invariant{judge.Fenced}}, "AtBBA2", "AtBBA"},
 	} {
 		g := &Game{T: t, Levels: []locks.Subject{test.lock}, Bounds: test.bounds}

@@ -131,17 +131,12 @@ func (g *Game) help(s state) string {
 	text += wrap(i18n.Sprintf("This game allows %s. For more, start it with EXPIRIES=2, FAULTS=2 or ACTORS=3.", bounds)) + "\n"
 	for _, promise := range bounds.Check {
 		meaning := promise.Meaning()
-		if promise == judge.NoOrphan && g.onlyCrashes(s) {
+		if promise == judge.NoOrphan && judge.OnlyCrashes(g.Levels[s.level]) {
 			meaning = i18n.Lookup(judge.CrashHalf)
 		}
 		text += wrap("- " + string(promise) + i18n.TextIn("label", ": ") + meaning)
 	}
 	return text
-}
-
-// onlyCrashes reports whether only the first half of no-orphan counts in a state.
-func (g *Game) onlyCrashes(s state) bool {
-	return judge.OnlyCrashes(g.Levels[s.level], g.bounds(s).Check)
 }
 
 // goalNames returns the names of the promises that the player tries to break.

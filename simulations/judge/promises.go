@@ -28,7 +28,7 @@ const (
 	Sound Invariant = "sound"
 )
 
-// CrashHalf is the part of NoOrphan that is about crashes. By default, the explorer checks only this part for a lock that cannot wait.
+// CrashHalf is the part of NoOrphan that is about crashes. A lock that cannot wait promises only this part.
 const CrashHalf = "a crash blocks the lock for one TTL at most."
 
 const lostReplyHalf = "A lock that can wait also promises that a lost reply does not lock out the process that sent the command."
@@ -93,11 +93,10 @@ func leavesLockBehind(run trace.Trace) bool {
 	})
 }
 
-// OnlyCrashes reports whether only the first half of NoOrphan is meant if these promises of a lock are checked: they are
-// the promises that it makes, and it cannot wait.
-func OnlyCrashes(subject locks.Subject, checked []Invariant) bool {
+// OnlyCrashes reports whether only the first half of NoOrphan applies to a lock, because it cannot wait.
+func OnlyCrashes(subject locks.Subject) bool {
 	_, waits := subject.Sample().(locks.Waiter)
-	return !waits && slices.Equal(slices.Sorted(slices.Values(checked)), slices.Sorted(slices.Values(Promises(subject))))
+	return !waits
 }
 
 // Names returns the names of checked promises in the language of the output. With onlyCrashes, that of NoOrphan says

@@ -128,7 +128,7 @@ func TestExplorationsDoNotContradictRaces(t *testing.T) {
 	}
 }
 
-// The output names the half of no-orphan exactly if the explorer ignores a process that is locked out by its own key.
+// A lock that can't wait may be locked out by its own key, whichever promises are selected, and the output says so.
 func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 	testlevel.Long(t)
 	for _, lock := range simulations.Stages()[:3] {
@@ -137,8 +137,9 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 		} {
 			run := explorer.Replay(t, lock, explorer.Bounds{Faults: 1, Check: checked}, "ArA")
 			lockedOut := run.Verdict == verdict.Broken && run.Trace[len(run.Trace)-1].Conflict.Kind == trace.OwnKey
-			names := judge.Names(checked, judge.OnlyCrashes(lock, checked))
-			require.Equal(t, lockedOut, slices.Contains(names, "no-orphan"), "%s, %s", lock.Name, checked)
+			names := judge.Names(checked, judge.OnlyCrashes(lock))
+			require.False(t, lockedOut, "the selection of promises changes what no-orphan means")
+			require.NotContains(t, names, "no-orphan", "%s, %s", lock.Name, checked)
 		}
 	}
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
@@ -172,7 +173,7 @@ func TestGameWinsWhatItsHelpSays(t *testing.T) {
 		require.Contains(t, lost, "no-orphan: "+judge.CrashHalf)
 
 		lab.In = strings.NewReader("?\nara\n")
-		won := oneLine(lab.run(nil, "play", stage, "PROMISES=no-orphan"))
-		require.Contains(t, won, secondHalf)
+		selected := oneLine(lab.run(exitStatus(game.Left), "play", stage, "PROMISES=no-orphan"))
+		require.NotContains(t, selected, secondHalf)
 	}
 }

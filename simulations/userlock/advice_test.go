@@ -56,7 +56,7 @@ func TestAdviceAboutTheContextOfUnlock(t *testing.T) {
 
 // Stage 1 does not keep owner-only.
 func TestOwnerOnlyIsNotSentToStage1(t *testing.T) {
-	for _, kind := range []trace.ConflictKind{trace.KeyDeleted, trace.KeyOverwritten, trace.LeaseChanged, trace.ShortLease} {
+	for _, kind := range []trace.ConflictKind{trace.KeyDeleted, trace.KeyOverwritten, trace.ShortLease} {
 		run := &verdict.Report{Trace: trace.Trace{{Conflict: trace.Conflict{Kind: kind}}}}
 		require.Equal(t, "3", Conclusion{}.Solution(Finding{Verdict: verdict.Broken, Invariant: judge.OwnerOnly, Run: run}), kind)
 	}

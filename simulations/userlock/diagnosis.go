@@ -52,6 +52,8 @@ func (c Conclusion) lackedStage(violation Finding) (solution string) {
 		}
 	}
 	switch wrongSuccess := c.acquiresWrongly(violation); {
+	case event.Conflict.Kind == trace.LeaseChanged: // the lessons change a lease only in a watchdog
+		return ""
 	case solution != "":
 		return solution
 	case wrongSuccess && c.waitsIn(violation):

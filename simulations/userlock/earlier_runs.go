@@ -18,11 +18,8 @@ func (p *program) independently(run func() Finding) Finding {
 	for {
 		found := p.repeatIfDisturbed(run)
 		irreproducible := found.Bounds != nil && found.Verdict == verdict.NotJudged
-		suspect := p.processes.KeepsState() || irreproducible
-		if !suspect && p.needsConfirmation(found) {
-			suspect = !p.confirm(found, run)
-		}
-		if !suspect || !p.processes.Isolate() {
+		keepsState := p.processes.KeepsState() || !irreproducible && p.needsConfirmation(found) && !p.confirm(found, run)
+		if suspect := keepsState || irreproducible; !suspect || !p.processes.Isolate(keepsState) {
 			p.leaveIfOnlySimulationFails(found)
 			return found
 		}

@@ -66,7 +66,7 @@ func (s *session) firstBounds() explorer.Bounds {
 	if bounds.Check == nil {
 		bounds.Check = judge.Promises(s.subject)
 	}
-	bounds.OnlyCrashes = judge.OnlyCrashes(s.subject, bounds.Check)
+	bounds.OnlyCrashes = judge.OnlyCrashes(s.subject)
 	bounds.UnlockOnce = s.traits.Renews != nil
 	bounds.MaxStates = cmp.Or(bounds.MaxStates, maxStates)
 	bounds.MaxCommands = (bounds.MaxCommands*2 + 2) / 3

@@ -10,6 +10,8 @@ import (
 
 	"redislocklab/simulations/judge"
 	"redislocklab/simulations/locks"
+	"redislocklab/simulations/toy"
+	"redislocklab/simulations/trace"
 	"redislocklab/simulations/verdict"
 )
 
@@ -47,4 +49,56 @@ func TestAHeartbeatMayOutlastUnlockButARenewalMayNot(t *testing.T) {
 			require.Equal(t, want, found.Verdict, "%s: %s", found.Step, found.Run)
 		}
 	}
+}
+
+// busyHolder runs beat three times per TTL while it holds the lock.
+func busyHolder(beat func(context.Context, *toy.Locker)) locks.Subject {
+	return toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
+		n, err := l.Attempt(ctx, ttl)
+		for i := range 2 * n {
+			time.AfterFunc(time.Duration(i+1)*ttl/3, func() { beat(ctx, l) })
+		}
+		return n > 0, err
+	}}.Subject()
+}
+
+func TestOnlyARenewalShowsAWatchdog(t *testing.T) {
+	const renew = `return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('PEXPIRE', KEYS[1], 10000) or 0`
+	type lock = *toy.Locker
+	for name, c := range map[string]struct {
+		renews bool
+		beat   func(context.Context, lock)
+	}{
+		"a status key":              {false, func(ctx context.Context, l lock) { l.Client.Set(ctx, "alive", 1, time.Minute) }},
+		"a status key for the lock": {false, func(ctx context.Context, l lock) { l.Client.Set(ctx, l.Key+":seen", 1, time.Minute) }},
+		"a set of workers":          {false, func(ctx context.Context, l lock) { l.Client.ZAdd(ctx, "workers", redis.Z{Member: "me"}) }},
+		"a script without a reply":  {false, func(ctx context.Context, l lock) { l.Client.Eval(ctx, "redis.call('INCR', 'beats')", nil) }},
+
+		"a renewal":                  {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, renew, []string{l.Key}, l.Token) }},
+		"a renewal without a token":  {true, func(ctx context.Context, l lock) { l.Client.PExpire(ctx, l.Key, time.Minute) }},
+		"a script for the wrong key": {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, renew, []string{""}, l.Token) }},
+		"a script with the name":     {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, "return 0", nil, nameOfSample) }},
+		"PEXPIRE of the wrong key":   {true, func(ctx context.Context, l lock) { l.Client.PExpire(ctx, "", time.Minute) }},
+		"GET of the wrong key":       {true, func(ctx context.Context, l lock) { l.Client.Get(ctx, "") }},
+	} {
+		s := sessionFor(t, "")
+		s.subject = busyHolder(c.beat)
+		s.examine()
+		require.Equal(t, c.renews, s.results.Renews != nil, name)
+	}
+}
+
+func TestNoLessonIsNamedForARefusalThatExtendsTheLease(t *testing.T) {
+	s := sessionFor(t, "")
+	s.subject = toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
+		n, err := l.Attempt(ctx, ttl)
+		if n == 0 && err == nil {
+			l.Client.PExpire(ctx, l.Key, ttl)
+		}
+		return n > 0, err
+	}}.Subject()
+	s.Race = "misdelete"
+	c := concludeWithoutRules(s)
+	require.Equal(t, trace.LeaseChanged, c.Violations[0].conflict().Conflict.Kind)
+	require.Empty(t, c.Solution(c.Violations[0]))
 }

@@ -129,6 +129,8 @@ func (p *limitedProgram) try(ctx context.Context, ttl time.Duration) (bool, erro
 			p.Del(ctx, p.key)
 		}
 		p.Set(ctx, "since", time.Now().UnixMilli(), ttl)
+	case p.has("chooses a command at random"):
+		p.Do(ctx, []string{"get", "exists"}[rand.Text()[0]%2], p.key)
 	case p.has("shouts"):
 		fmt.Print(noise)
 		return false, errors.New(noise)

@@ -38,7 +38,9 @@ func concludeLock(t *testing.T, lock Lock) Conclusion {
 
 func TestProgressSaysWhyAProgramIsRestarted(t *testing.T) {
 	testlevel.Long(t)
-	for words, want := range map[string]int{"": 0, "plain delete": 0, "refuses with an error": 1, "remembers the holder": 1} {
+	for words, want := range map[string]int{
+		"": 0, "plain delete": 0, "chooses a command at random": 0, "refuses with an error": 1, "remembers the holder": 1,
+	} {
 		t.Run(words, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			defer cancel()
