@@ -163,3 +163,10 @@ func (c *chromium) screenshot(file string) {
 	require.NoError(c.t, err)
 	require.NoError(c.t, os.WriteFile(file, png, 0o644))
 }
+
+func (c *chromium) useLaptop() { c.resize(1280, 800) }
+func (c *chromium) usePhone()  { c.resize(390, 844) }
+
+func (c *chromium) resize(width, height int) {
+	c.call("Emulation.setDeviceMetricsOverride", object{"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false}, nil)
+}

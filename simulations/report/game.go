@@ -35,7 +35,7 @@ type gameMove struct {
 	Next   int         `json:"next"` // the index of a state
 	Takes  float64     `json:"takes,omitempty"`
 	Does   string      `json:"does"` // in a few words
-	Events []gameEvent `json:"events"`
+	Events []gameEvent `json:"events,omitempty"`
 }
 
 // gameEvent is a line of the timeline. At is in seconds since the move.

@@ -62,7 +62,7 @@ function showGame(played) {
   const rows = [];
   let clock = 0;
   for (const move of path) {
-    for (const event of move.events) rows.push(eventRow(clock + (event.at ?? 0), event));
+    for (const event of move.events ?? []) rows.push(eventRow(clock + (event.at ?? 0), event));
     clock += move.takes ?? 0;
   }
   if (state.broken) rows.at(-1).className = 'conflict';
@@ -118,6 +118,9 @@ if (games.length) {
   });
   byID('game-solve').addEventListener('click', () => {
     const { game, path, at } = currentGame(), rest = solve(game, at);
-    location.hash = rest ? gameFragment(game, [...path, ...rest]) : gameFragment(game, solve(game, 0));
+    location.hash = gameFragment(game, rest ? [...path, ...rest] : solve(game, 0));
+    if (rest) return;
+    const note = localize('Your moves could no longer win, so this solution replaces them.');
+    addEventListener('hashchange', () => byID('game-status').prepend(note, ' '), { once: true }); // after showGame
   });
 }

@@ -79,3 +79,53 @@ func TestGameAddresses(t *testing.T) {
 	}
 	require.Empty(t, c.console)
 }
+
+func TestEveryPositionIsDrawn(t *testing.T) {
+	c, file, page := startLab(t)
+	c.open(file, "")
+	for i, g := range page.Games {
+		drawn := run[int](c, `(() => {
+			const game = games[%d], paths = new Map([[0, []]]);
+			for (const [at, path] of paths) {
+				showGame(parseGame(gameFragment(game, path).slice(1)));
+				const moves = game.states[at].moves ?? [];
+				if (byID('game-moves').querySelectorAll('button').length !== moves.length) throw Error(gameFragment(game, path));
+				for (const move of moves) if (!paths.has(move.next)) paths.set(move.next, [...path, move]);
+			}
+			return paths.size;
+		})()`, i)
+		require.Equal(t, len(g.States), drawn, g.Lock)
+	}
+	require.Empty(t, c.console)
+}
+
+func TestHintsLeadToAWin(t *testing.T) {
+	c, file, page := startLab(t)
+	const advisedMove = `(byID('game-hint').click(), [...document.querySelectorAll('#game-moves button')]
+		.find(button => byID('game-status').textContent.endsWith(': ' + button.textContent + '.')))`
+	starts := []string{"stage5_renewal&moves=ABB"}
+	for _, g := range page.Games {
+		starts = append(starts, g.Lock)
+	}
+	for _, start := range starts {
+		c.open(file, "play="+start)
+		at := run[game](c, readGame)
+		for moves := 0; len(at.Moves) > 0; moves++ {
+			require.Less(t, moves, 30, at.Hash)
+			at = run[game](c, clickAndRead, readGame, advisedMove)
+		}
+		require.Contains(t, at.Status, "You won", at.Hash)
+	}
+	require.Empty(t, c.console)
+}
+
+func TestShortestSolutionSaysIfItReplacesMoves(t *testing.T) {
+	c, file, _ := startLab(t)
+	for moves, replaces := range map[string]bool{"": false, "AA": false, "AAAA": true} {
+		c.open(file, "play=stage2_owner_token&moves="+moves)
+		solved := run[game](c, clickAndRead, readGame, `byID('game-solve')`)
+		require.Equal(t, replaces, !strings.Contains(solved.Hash, "&moves="+moves), solved.Hash)
+		require.Equal(t, replaces, strings.Contains(solved.Status, "replaces them"), solved.Status)
+		require.Contains(t, solved.Status, "You won")
+	}
+}

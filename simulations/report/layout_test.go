@@ -1,7 +1,9 @@
 package report_test
 
 import (
+	"bytes"
 	"flag"
+	"image/png"
 	"net/url"
 	"os"
 	"os/exec"
@@ -73,7 +75,7 @@ func TestViolationIsRevealedOnAPhone(t *testing.T) {
 		button.click();
 		const violation = run.element.querySelector('.outcome') ?? run.steps.at(-1).group.querySelector('.r');
 		const { top, bottom } = violation.getBoundingClientRect();
-		return top < 0 || bottom > button.parentElement.getBoundingClientRect().top;
+		return top < 0 || bottom > byID('controls').getBoundingClientRect().top;
 	}).map(run => run.element.id)`)
 	require.Empty(t, hidden)
 	require.Empty(t, c.console)
@@ -92,7 +94,7 @@ const readOutOfSight = `(() => {
 // On a laptop, the start page and each highlight show the link to the course and the violation without scrolling.
 func TestFirstScreenOnALaptop(t *testing.T) {
 	c := startChromium(t)
-	c.call("Emulation.setDeviceMetricsOverride", object{"width": 1280, "height": 800, "deviceScaleFactor": 1, "mobile": false}, nil)
+	c.useLaptop()
 	pages := pagesByLanguage(t)
 	defer i18n.Use("")
 	for language, readme := range map[string]string{"en": "README.md", "zh": "README.zh-CN.md"} {
@@ -191,6 +193,7 @@ func TestAccessibility(t *testing.T) {
 	const gcPause = "race=gc-pause&lock=stage2_owner_token"
 	for _, address := range []string{"", gcPause + "&step=9", gcPause + "&beside=stage3_lua&step=9", gcPause + "x", shopPause, shopPause + "&beside=token&step=5"} {
 		c.open(file, address)
+		run[any](c, `new Promise(requestAnimationFrame)`) // revealOpened needs the hidden elements
 		run[any](c, "%s; undefined", code)
 		run[any](c, `document.querySelectorAll('[hidden]').forEach(element => element.remove())`) // they make axe-core slow
 		for _, scheme := range []string{"light", "dark"} {
@@ -203,4 +206,46 @@ func TestAccessibility(t *testing.T) {
 		}
 	}
 	require.Empty(t, c.console)
+}
+
+// A long file name may break after an underscore, but a line's number stays with its file.
+func TestLineNumbersAreWholeOnAPhone(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.usePhone()
+	c.open(file, "")
+	require.Empty(t, run[[]string](c, `runs.flatMap(run => {
+		navigate({ shown: [run] });
+		run.element.querySelector('details').open = true;
+		return run.steps.map(step => step.row.lastElementChild.lastChild).filter(Boolean).filter(text => {
+			const range = new Range();
+			range.setStart(text, 0);
+			range.setEnd(text, text.data.trimEnd().length);
+			return range.getClientRects().length > 1;
+		}).map(text => run.element.id + ': ' + text.data);
+	})`))
+}
+
+// The right edge of a table has a shadow exactly if there is more to see.
+func TestTableShowsThatItScrolls(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.usePhone()
+	c.open(file, "races")
+	edgeIsShaded := func(scrollLeft int) bool {
+		corner := run[[]int](c, `(() => {
+			const table = document.querySelector('#races .scrollable');
+			table.scrollIntoView();
+			table.scrollLeft = %d;
+			const { right, top } = table.getBoundingClientRect();
+			return [right - 2, top + 2].map(Math.round);
+		})()`, scrollLeft)
+		screenshot := filepath.Join(t.TempDir(), "table.png")
+		c.screenshot(screenshot)
+		data, err := os.ReadFile(screenshot)
+		require.NoError(t, err)
+		screen, err := png.Decode(bytes.NewReader(data))
+		require.NoError(t, err)
+		return screen.At(corner[0], corner[1]) != screen.At(1, corner[1])
+	}
+	require.True(t, edgeIsShaded(0))
+	require.False(t, edgeIsShaded(10_000))
 }

@@ -74,7 +74,7 @@ func pageTemplates() *template.Template {
 	var said narration
 	functions := template.FuncMap{
 		"inc":   func(i int) int { return i + 1 },
-		"parts": func(name string) []string { return strings.SplitAfter(name, "_") }, // where a heading may break
+		"parts": func(name string) []string { return strings.SplitAfter(name, "_") }, // where a name may break
 		"note":  func(t Table) string { return t.note },
 
 		"narrate":          said.add,

@@ -48,6 +48,7 @@ function layOut(run, side, view, positions, divergence) {
     group.style.display = rowOf[i] < drawn ? '' : 'none';
     group.classList.toggle('later', rowOf[i] >= current);
     group.classList.toggle('current', isCurrent);
+    row.cells[0].textContent = rowOf[i] + 1; // as in the status line
     row.classList.toggle('divergence', rowOf[i] === divergence);
     if (isCurrent) row.setAttribute('aria-current', 'step'); else row.removeAttribute('aria-current');
   });
@@ -119,7 +120,8 @@ function targetRow({ shown, rows, current }, target) {
 
 // listComparisons offers the other locks with the same race or schedule, or the other handlers in the same case.
 function listComparisons({ shown: [run, other] }) {
-  const others = runs.filter(candidate => candidate !== run && ['race', 'schedule', 'case'].every(key => candidate[key] === run[key]));
+  const others = runs.filter(candidate => candidate !== run && ['race', 'schedule', 'case'].every(key => candidate[key] === run[key]))
+    .filter(candidate => candidate === other || !candidate.element.matches('.inapplicable'));
   byID('compare').replaceChildren(new Option(run.handler ? localize('no other handler') : localize('no other lock'), ''),
     ...others.map(candidate => new Option(candidate.name, candidate.element.id, false, candidate === other)));
 }
@@ -132,26 +134,46 @@ function navigate({ shown, current }) {
   render();
 }
 
+// compareWith shows another run beside the first one, or none. The first one stays at its step, whose number may change.
+function compareWith(other) {
+  const { shown: [run], rows, current } = currentView(), shown = other ? [run, other] : [run];
+  const step = rows.slice(0, current).findLast(row => row[0] !== undefined)?.[0] ?? 0;
+  const hasStep = 'step' in parseParameters(location.hash.slice(1));
+  navigate({ shown, current: hasStep && mergeSteps(shown).findIndex(row => row[0] === step) + 1 });
+  revealOpened();
+}
+
 // moveTo reports whether the target is another row.
 function moveTo(target) {
   const view = currentView(), current = view.shown && targetRow(view, target);
   if (current) navigate({ ...view, current });
-  if (view.shown && leadsSomewhere(view, target)) reveal(view.shown.filter(run => run.broken || target !== 'break'));
+  if (view.shown && leadsSomewhere(view, target)) reveal(view.shown.filter(run => run.broken || target !== 'break'), true);
   return Boolean(current);
 }
 
-// reveal scrolls just far enough to bring the runs' current step onto the screen, above the controls. If the runs are
-// below each other, it reveals only the first one that has a step in the current row.
-function reveal(shown) {
-  const marks = shown.map(({ element, steps }) => {
+// heightOnScreen returns how much of a run is on the screen. If none of it is, the result is minus its distance.
+function heightOnScreen({ element }) {
+  const { top, bottom } = element.getBoundingClientRect();
+  return Math.min(bottom, innerHeight) - Math.max(top, 0);
+}
+
+// reveal scrolls just far enough to bring the runs' current step onto the screen, above the controls. With withSource, it
+// includes the marked source lines if there is room. If the runs are below each other, it follows the one on the screen.
+function reveal(shown, withSource) {
+  const sideBySide = matchMedia('(min-width: 48rem)').matches, margin = 8;
+  const followed = sideBySide ? shown : shown.toSorted((a, b) => heightOnScreen(b) - heightOnScreen(a)).slice(0, 1);
+  const steps = followed.flatMap(({ element, steps }) => {
     const atEnd = steps.at(-1).group.matches('.current');
-    return [element.querySelector('.current .r'), atEnd && element.querySelector('.outcome')].filter(Boolean);
-  }).filter(parts => parts.length > 0);
-  const boxes = (matchMedia('(min-width: 48rem)').matches ? marks.flat() : marks[0] ?? []).map(mark => mark.getBoundingClientRect());
-  const bar = isNarrow() ? byID('controls').lastElementChild : byID('controls'), margin = 8;
-  const covered = Math.max(...boxes.map(box => box.bottom)) + margin - (innerHeight - bar.offsetHeight);
-  const roomAbove = Math.min(...boxes.map(box => box.top)) - margin;
-  scrollBy(0, Math.min(Math.max(covered, 0), roomAbove));
+    return [element.querySelector('.current .r'), atEnd && element.querySelector('.outcome')];
+  });
+  const lines = withSource && sideBySide ? followed.map(({ element }) => element.querySelector('.source .current')) : [];
+  const limits = marks => { // the least and the most that may be scrolled
+    const boxes = marks.filter(Boolean).map(mark => mark.getBoundingClientRect()), room = innerHeight - byID('controls').offsetHeight;
+    return [Math.max(...boxes.map(box => box.bottom)) + margin - room, Math.min(...boxes.map(box => box.top)) - margin];
+  };
+  let [least, most] = limits([...steps, ...lines]);
+  if (least > most) [least, most] = limits(steps);
+  scrollBy(0, Math.min(Math.max(least, 0), most));
 }
 
 // revealOpened reveals the step that a URL opens at. It leaves the page alone if the reader needs something else first:
@@ -177,19 +199,28 @@ function currentView() {
 
 const keys = { ArrowLeft: 'back', ArrowRight: 'next', Home: 'first', End: 'last', '!': 'break' };
 
+// The keys step through a run only while it is on the screen. In the list of comparisons, they keep their usual meaning,
+// except for ← and →.
 addEventListener('keydown', event => {
-  if (event.ctrlKey || event.altKey || event.metaKey || event.target === byID('compare')) return;
-  if (keys[event.key] && moveTo(keys[event.key])) event.preventDefault();
+  const target = keys[event.key], inList = event.target === byID('compare');
+  if (!target || event.ctrlKey || event.altKey || event.metaKey || (inList && !event.key.startsWith('Arrow'))) return;
+  if (!currentView().shown?.some(run => heightOnScreen(run) > 0)) return;
+  if (moveTo(target) || inList) event.preventDefault();
 });
 byID('controls').addEventListener('click', event => moveTo(event.target.dataset.target));
-byID('compare').addEventListener('change', event => {
-  const { shown: [run] } = currentView(), other = runs.find(candidate => candidate.element.id === event.target.value);
-  navigate({ shown: other ? [run, other] : [run] });
-  revealOpened();
-});
-addEventListener('hashchange', () => { // after a click on a link
+byID('compare').addEventListener('change', event => compareWith(runs.find(run => run.element.id === event.target.value)));
+
+// The browser can't restore the position after Back, because the runs above the tables have changed by then.
+const cells = [...document.querySelectorAll('#races a, #shop a')];
+cells.forEach((link, cell) => link.addEventListener('click', () => history.replaceState({ cell, top: link.getBoundingClientRect().top }, '')));
+
+addEventListener('hashchange', () => { // after a click on a link, or Back
   render();
-  if (sections.includes(location.hash.slice(1))) {
+  const clicked = cells[history.state?.cell];
+  if (clicked) {
+    clicked.focus();
+    scrollBy(0, clicked.getBoundingClientRect().top - history.state.top);
+  } else if (sections.includes(location.hash.slice(1))) {
     const section = byID(location.hash.slice(1));
     section.scrollIntoView(); // render may have moved it
     section.querySelector('h2').focus();

@@ -78,9 +78,9 @@ func (s Run) Sentence() string {
 		return i18n.Sprintf("%s. The lock keeps its %s promise: %s", what, s.About, s.About.MeaningIn(s.Trace))
 	}
 	promise, steps := s.Violation.Invariant, drawing.Steps(s.Trace)
-	if against := steps[len(steps)-1].Against; against > 0 {
-		return i18n.Sprintf("%s. The %s promise says that %s This run breaks it in steps %d and %d: %s.",
-			what, promise, promise.MeaningIn(s.Trace), against, len(steps), s.Violation.Text)
+	if steps[len(steps)-1].Against > 0 { // it names no numbers, because those change beside another run
+		return i18n.Sprintf("%s. The %s promise says that %s This run breaks it in the two shaded steps: %s.",
+			what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
 	}
 	return i18n.Sprintf("%s. The %s promise says that %s This run breaks it: %s.", what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
 }

@@ -59,12 +59,12 @@ func (r shopRun) Cell() string {
 	return r.Mark.String()
 }
 
+// Inapplicable reports whether the fault can't affect the handler. Nothing links to such a run, but a saved URL still opens it.
+func (r shopRun) Inapplicable() bool { return r.Mark == shopcheck.NotApplicable }
+
 // CellClass returns the CSS classes of that text, which choose its colour, and its symbol on a phone.
 func (r shopRun) CellClass() string {
-	switch r.Mark {
-	case shopcheck.NotApplicable:
-		return "inapplicable"
-	case shopcheck.NotSold:
+	if r.Mark == shopcheck.NotSold {
 		return string(r.Verdict()) + " unsold"
 	}
 	return string(r.Verdict())

@@ -2,6 +2,8 @@ package report_test
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,7 +45,7 @@ func TestShopCell(t *testing.T) {
 		{"en", "mutex", "slow", []string{"mu.Lock()", `data-calls="Sell"`}},
 		{"en", "script", "failover", []string{"DECR", "Redis loses its last write"}},
 		{"en", "script", "pause", []string{`handler=script">unsold`, "up to 1 fault"}},
-		{"en", "update", "failover", []string{`handler=update">–`}},
+		{"en", "update", "failover", []string{"<td>–"}},
 		{"en", "update", "pause", []string{">holds</a>", "correct in all 6 runs", "up to 1 expiry, no fault, up to 2 preemptions"}},
 		{"zh", "update", "pause", []string{"长时间暂停（条件更新）", "全部 6 次运行", "最多 2 次抢占", "数据库"}},
 		{"zh", "script", "failover", []string{"Redis 丢失最后一次写入", "× 超卖"}},
@@ -110,6 +112,10 @@ func TestEveryCellOfTheShopStepsToItsOutcome(t *testing.T) {
 	c.setScreen(360, "light")
 	c.open(file, "shop")
 	cells := run[map[string]string](c, `Object.fromEntries([...document.querySelectorAll('#shop a')].map(link => [link.hash.slice(1), link.textContent]))`)
+	require.NotContains(t, slices.Collect(maps.Values(cells)), shopcheck.NotApplicable.String())
+	for _, address := range run[[]string](c, `[...document.querySelectorAll('.inapplicable')].map(run => run.id)`) {
+		cells[address] = shopcheck.NotApplicable.String() // readers may have saved its address
+	}
 	require.Len(t, cells, shopCells)
 	for address, result := range cells {
 		c.visit(address + "&step=1")

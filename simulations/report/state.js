@@ -127,10 +127,10 @@ function mergeSteps(shown) {
 }
 
 // findDivergence returns the index of the first row after which two runs differ: in the owner of the lock, or
-// because only one breaks its promise. It returns -1 if there is none, and in the shop, where each handler has its
-// own schedule.
+// because only one breaks its promise. It returns -1 unless exactly one of them does, and in the shop, where each
+// handler has its own schedule.
 function findDivergence({ shown, rows }) {
-  if (shown[0].handler) return -1;
+  if (shown[0].handler || shown[0].broken === shown.at(-1).broken) return -1;
   const owners = shown.map(() => '–');
   return rows.findIndex(row => {
     const breaks = row.map((i, side) => {
@@ -138,7 +138,7 @@ function findDivergence({ shown, rows }) {
       if (i !== undefined) owners[side] = steps[i].owner;
       return broken && i === steps.length - 1;
     });
-    return shown.length > 1 && (owners[0] !== owners[1] || breaks[0] !== breaks[1]);
+    return owners[0] !== owners[1] || breaks[0] !== breaks[1];
   });
 }
 

@@ -130,14 +130,11 @@ const isHidden = `(() => {
 // On a screen of 1366x768, the controls never hide the current step. A browser's own bars leave about 650 pixels.
 func TestControlsNeverHideTheStep(t *testing.T) {
 	c := startChromium(t)
-	resize := func(height int) {
-		c.call("Emulation.setDeviceMetricsOverride", object{"width": 1366, "height": height, "deviceScaleFactor": 1, "mobile": false}, nil)
-	}
 	defer i18n.Use("")
 	for language, page := range pagesByLanguage(t) {
 		i18n.Use(language)
 		file := write(t, page)
-		resize(650)
+		c.resize(1366, 650)
 		for _, address := range []string{"", gcPauseBeside, gcPauseBeside + "&step=13"} {
 			c.open(file, address)
 			require.False(t, run[bool](c, `new Promise(requestAnimationFrame).then(() => %s)`, isHidden), "%s: %s", language, address)
@@ -150,7 +147,7 @@ func TestControlsNeverHideTheStep(t *testing.T) {
 			addresses = append(addresses, h.Address())
 		}
 		for _, height := range []int{768, 650} {
-			resize(height)
+			c.resize(1366, height)
 			for _, address := range addresses {
 				where := fmt.Sprintf("%s, %d pixels: %s", language, height, address)
 				c.visit(address)
