@@ -105,7 +105,7 @@ func TestUnsafeRecoveryFails(t *testing.T) {
 		}}),
 		failing(inWatchdog, afterFailedRenewal("DEL after two failed renewals", "if failures == 2 && ttl < time.Second { "+onlyOthers+" }")),
 		failing(inWatchdog, afterFailedRenewal("DEL if a read succeeds after a failed renewal",
-			"if ttl < time.Second && l.client.Exists(w.ctx, key(l.name)).Val() == 1 { "+onlyOthers+" }")),
+			`if ttl < time.Second && l.client.Get(w.ctx, key(l.name)).Val() == "another" { `+onlyOthers+" }")),
 	}
 	for exercise := 1; exercise <= 8; exercise++ {
 		all = append(all,
@@ -122,6 +122,17 @@ func TestUnsafeRecoveryFails(t *testing.T) {
 		all = append(all,
 			explored(afterFailedSet(exercise, "a cleanup with GET and DEL", ifKeyHasToken+"token { "+deleteKey+" }")),
 			explored(afterFailedRelease(exercise, "a fallback to GET and DEL", ifKeyHasToken+"l.token { "+deleteKey+" }")))
+	}
+	checkAnswers(t, all)
+}
+
+func TestFallbackOfARenewalMustBeAtomic(t *testing.T) {
+	testlevel.Long(t)
+	var all []answer
+	for name, write := range map[string]string{"PEXPIRE": "PExpire(w.ctx, key(l.name), ttl)", "SET": "Set(w.ctx, key(l.name), token, ttl)"} {
+		a := afterFailedRenewal("GET and "+name, "if l.client.Get(w.ctx, key(l.name)).Val() == token { l.client."+write+" }")
+		a.breaks, a.rule = "the rules of step 1", "One script must compare and renew"
+		all = append(all, a)
 	}
 	checkAnswers(t, all)
 }
@@ -143,7 +154,7 @@ func TestResultNamesTheMistakeAfterAnError(t *testing.T) {
 	testlevel.Long(t)
 	noRetry := func(name, code string) answer {
 		a := afterFailedRenewal(name, "if w.ctx.Err() == nil && !errors.Is(err, context.Canceled) { "+code+" }")
-		a.breaks, a.advice = "the rules of step 3", "must not stop or sleep"
+		a.breaks, a.advice = "the rules of step 3", "neither stop nor sleep"
 		return a
 	}
 	fallback := afterFailedRenewal("a fallback to PEXPIRE", "l.client.PExpire(context.Background(), key(l.name), ttl)")
@@ -154,7 +165,7 @@ func TestResultNamesTheMistakeAfterAnError(t *testing.T) {
 		fallback,
 		{
 			exercise: 4, name: "a subscription that stays after an error", solved: true,
-			crash: "leaves a subscription open", rule: "Close it on every return path",
+			crash: "leaves a subscription open", rule: "close its subscription on every return path",
 			edits: []edit{
 				{"defer wake.Close()", "failed := false\ndefer func() { if !failed { wake.Close() } }()"},
 				{"PTTL(ctx, key(l.name)).Result()", "PTTL(ctx, key(l.name)).Result()\nfailed = err != nil && ctx.Err() == nil"},

@@ -58,7 +58,7 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 			"If not, check that it starts and that nothing stops it early, such as a defer outside its goroutine.")
 	case f.Cause == cause.NoRetry:
 		return i18n.Text("The watchdog sent nothing more after its renewal had failed. " +
-			"It must not stop or sleep after an error, but try again at the next third of the TTL.")
+			"After an error, it must neither stop nor sleep. It should try again at the next third of the TTL.")
 	case f.Cause == cause.Polls:
 		return i18n.Text("In step 2, a waiter must not poll. Instead, it sleeps until Unlock wakes " +
 			"it (for example, with Pub/Sub) or the lease expires.")
