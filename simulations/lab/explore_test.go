@@ -174,6 +174,6 @@ func TestGameWinsWhatItsHelpSays(t *testing.T) {
 
 		lab.In = strings.NewReader("?\nara\n")
 		selected := oneLine(lab.run(exitStatus(game.Left), "play", stage, "PROMISES=no-orphan"))
-		require.NotContains(t, selected, secondHalf)
+		require.Contains(t, selected, "- no-orphan: "+judge.CrashHalf)
 	}
 }

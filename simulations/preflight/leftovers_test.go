@@ -50,13 +50,15 @@ func TestLateCommandsAreBlamedOnTheCallThatStartedThem(t *testing.T) {
 	for afterSuccess, want := range map[bool]string{true: "after its release", false: "after TryLock was refused"} {
 		lock := toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
 			n, err := l.Attempt(ctx, ttl)
+			key := "a heartbeat, which is no fault"
 			if acquired := n > 0; acquired == afterSuccess {
-				go func() {
-					for l.Client.Exists(context.Background(), l.Key).Err() == nil {
-						time.Sleep(ttl / 3)
-					}
-				}()
+				key = l.Key
 			}
+			go func() {
+				for l.Client.Exists(context.Background(), key).Err() == nil {
+					time.Sleep(ttl / 3)
+				}
+			}()
 			return n > 0, err
 		}}
 		said := preflight.Check(t, lock.Subject()).Said

@@ -71,12 +71,16 @@ func TestOnlyARenewalShowsAWatchdog(t *testing.T) {
 	}{
 		"a status key":              {false, func(ctx context.Context, l lock) { l.Client.Set(ctx, "alive", 1, time.Minute) }},
 		"a status key for the lock": {false, func(ctx context.Context, l lock) { l.Client.Set(ctx, l.Key+":seen", 1, time.Minute) }},
+		"a flag that is not set":    {false, func(ctx context.Context, l lock) { l.Client.Get(ctx, "workers:stop") }},
+		"a key that exists":         {false, func(ctx context.Context, l lock) { l.Client.SetNX(ctx, "alive", 1, time.Minute) }},
 		"a set of workers":          {false, func(ctx context.Context, l lock) { l.Client.ZAdd(ctx, "workers", redis.Z{Member: "me"}) }},
 		"a script without a reply":  {false, func(ctx context.Context, l lock) { l.Client.Eval(ctx, "redis.call('INCR', 'beats')", nil) }},
 
 		"a renewal":                  {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, renew, []string{l.Key}, l.Token) }},
 		"a renewal without a token":  {true, func(ctx context.Context, l lock) { l.Client.PExpire(ctx, l.Key, time.Minute) }},
 		"a script for the wrong key": {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, renew, []string{""}, l.Token) }},
+		"a token as bytes":           {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, renew, []string{""}, []byte(l.Token)) }},
+		"Do with the wrong key":      {true, func(ctx context.Context, l lock) { l.Client.Do(ctx, "pexpire", "mutex", 1000) }},
 		"a script with the name":     {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, "return 0", nil, nameOfSample) }},
 		"PEXPIRE of the wrong key":   {true, func(ctx context.Context, l lock) { l.Client.PExpire(ctx, "", time.Minute) }},
 		"GET of the wrong key":       {true, func(ctx context.Context, l lock) { l.Client.Get(ctx, "") }},

@@ -57,3 +57,13 @@ func TestInitializationInTheFirstRunIsAccepted(t *testing.T) {
 		require.Empty(t, result.Failure, name)
 	}
 }
+
+func TestLoadingAScriptOnceNeedsNoSyncOnce(t *testing.T) {
+	loaded := false
+	_, err := Explore(t, restarting(func(ctx context.Context, client *redis.Client) {
+		if !loaded {
+			loaded = client.ScriptLoad(ctx, "return 1").Err() == nil
+		}
+	}, func(*Run) {}), DefaultBounds())
+	require.NoError(t, err)
+}

@@ -64,7 +64,7 @@
 // time pass, so an owner token that is made from the time can repeat. The text of the violation says so.
 //
 // The year does not move the clock of a program, whose fencing token may therefore repeat if it looks like a timestamp. If
-// a lock keeps a goroutine, a subscription or a repeating timer while it is idle, only the keys expire.
+// a lock keeps a goroutine or a subscription while it is idle, only the keys expire. A repeating timer gets a day at most.
 package sequences
 
 import (

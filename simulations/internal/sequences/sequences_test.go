@@ -140,6 +140,7 @@ func TestAYearPassesForEveryKindOfLock(t *testing.T) {
 		"ticker, and a bug":      {[]trait{fences, ticks, fenceExpires}, verdict.Broken},
 		"timer":                  {[]trait{repeatsTimer}, verdict.Holds},
 		"timer, and a counter":   {[]trait{fences, repeatsTimer}, verdict.Holds},
+		"timer, and the date":    {[]trait{fences, repeatsTimer, fenceOfTheDay}, verdict.Broken},
 		"timer, and a bug":       {[]trait{fences, repeatsTimer, fenceExpires}, verdict.Broken},
 	} {
 		found, err := sequences.Replay(t, subjectWith(test.traits...), upTo(3), "Seq:a1.try,year,b1.try")
