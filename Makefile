@@ -82,7 +82,7 @@ has-go:
 in-chinese = $(filter zh% zH% Zh% ZH%,$(call setting-of,LAB_LANG,lab_lang))
 
 help help-more:
-	@cat simulations/commands/help/$@$(if $(in-chinese),.zh-CN).txt
+	@cat simulations/internal/ui/commands/help/$@$(if $(in-chinese),.zh-CN).txt
 
 # Exercises are left out, because a reader's solution may not compile yet.
 PACKAGES = $(shell go list -e ./... | grep -v /exercise)

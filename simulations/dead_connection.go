@@ -1,21 +1,21 @@
 package simulations
 
 import (
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // In deadConnection, the far end of one connection disappears. The client waits
 // for a reply until its read timeout, which is longer than the lease. New
 // connections still work, so the holder can use them to renew the lease and
 // release the lock.
-var deadConnection = course.Race{
+var deadConnection = racespec.Race{
 	Scenario: world.Scenario{
 		Name:   "dead-connection",
 		What:   i18n.Mark("Redis never replies on one of the holder's connections"),
-		About:  judge.Honest,
+		About:  oracle.Honest,
 		Renews: true,
 		Story: func(w *world.World) {
 			const shortTTL = ttl / 2
@@ -39,7 +39,7 @@ var deadConnection = course.Race{
 		},
 	},
 	Summary: i18n.Mark("one connection never replies"),
-	Cost:    course.LostEarly,
+	Cost:    racespec.LostEarly,
 	// The quorum lock's renewals wait for the previous command on the same
 	// node, so each lost request costs it a node.
 	Breaks: []string{"quorum"},

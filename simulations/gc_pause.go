@@ -3,10 +3,10 @@ package simulations
 import (
 	"time"
 
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // In gcPause, the holder is paused during Unlock, between the check and the DEL
@@ -14,11 +14,11 @@ import (
 // process acquires the lock. The check was correct at the time, but the DEL now
 // deletes the new holder's lock. To prevent this, Redis has to compare and
 // delete in one atomic step.
-var gcPause = course.Race{
+var gcPause = racespec.Race{
 	Scenario: world.Scenario{
 		Name:  "gc-pause",
 		What:  i18n.Mark("the process is paused inside Unlock until its lease expires"),
-		About: judge.OwnerOnly,
+		About: oracle.OwnerOnly,
 		Story: func(w *world.World) {
 			a, b := w.A, w.B
 			a.TryLock(ttl)
@@ -38,6 +38,6 @@ var gcPause = course.Race{
 		},
 	},
 	Summary: i18n.Mark("a pause inside Unlock"),
-	Cost:    course.TwoHolders,
+	Cost:    racespec.TwoHolders,
 	Breaks:  []string{"stage1", "stage2", "simple", "owner", "setnx-expire", "lua-acquire"},
 }

@@ -3,10 +3,10 @@ package simulations
 import (
 	"time"
 
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // In handoff, two processes are waiting, and each release must hand the lock to
@@ -17,11 +17,11 @@ import (
 // attempts. The article does not give a duration, and with 700ms they would
 // fail. These locks have no queue, so B acquires the lock before C only because
 // the simulator schedules B first.
-var handoff = course.Race{
+var handoff = racespec.Race{
 	Scenario: world.Scenario{
 		Name:  "handoff",
 		What:  i18n.Mark("two processes wait, and each release hands the lock to one of them"),
-		About: judge.BoundedWait,
+		About: oracle.BoundedWait,
 		Waits: true,
 		Story: func(w *world.World) {
 			a, b, c := w.A, w.B, w.C
@@ -45,6 +45,6 @@ var handoff = course.Race{
 		},
 	},
 	Summary: i18n.Mark("a release while others wait"),
-	Cost:    course.LateWait,
+	Cost:    racespec.LateWait,
 	Breaks:  []string{"sleeping"}, // the first of lesson 4's two short locks
 }

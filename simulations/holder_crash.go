@@ -3,20 +3,20 @@ package simulations
 import (
 	"time"
 
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // In holderCrash, the holder crashes, and the waiter must acquire the lock when
 // the lease expires. A crashed holder wakes no one, so a waiter that relies
 // only on a wake-up waits forever.
-var holderCrash = course.Race{
+var holderCrash = racespec.Race{
 	Scenario: world.Scenario{
 		Name:  "holder-crash",
 		What:  i18n.Mark("the holder crashes while another process waits"),
-		About: judge.BoundedWait,
+		About: oracle.BoundedWait,
 		Waits: true,
 		Story: func(w *world.World) {
 			a, b := w.A, w.B
@@ -31,5 +31,5 @@ var holderCrash = course.Race{
 		},
 	},
 	Summary: i18n.Mark("the holder crashes while another waits"),
-	Cost:    course.LateWait,
+	Cost:    racespec.LateWait,
 }

@@ -13,8 +13,8 @@ import (
 
 	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/beyond/quorum"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/locks"
 	renewal "redislocklab/stage5_renewal"
 )

@@ -13,9 +13,9 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/clienthook"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/locks"
 )
 

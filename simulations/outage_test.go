@@ -11,8 +11,8 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/clienthook"
-	"redislocklab/simulations/contract"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/locks"
 )
 

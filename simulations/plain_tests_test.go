@@ -17,7 +17,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/simulator/verdict"
 )
 
 // plainTests has each plain test under the name of its race.

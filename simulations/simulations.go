@@ -14,14 +14,14 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/bubble"
-	"redislocklab/simulations/embedded"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/check/preflight"
+	"redislocklab/simulations/internal/simulator/bubble"
+	"redislocklab/simulations/internal/simulator/embedded"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/preflight"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 	setnx "redislocklab/stage1_setnx"
 	ownertoken "redislocklab/stage2_owner_token"
 	lua "redislocklab/stage3_lua"
@@ -69,7 +69,7 @@ func Stages() []locks.Subject {
 //		}
 //		require.Equal(t, verdict.Holds, explorer.Explore(t, mine, explorer.Bounds{Faults: 1}).Verdict)
 //	}
-func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...judge.Invariant) verdict.Report {
+func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...oracle.Invariant) verdict.Report {
 	t.Helper()
 	return NewRunner(subject).Play(t, s, also...)
 }
@@ -86,7 +86,7 @@ type Runner struct {
 func NewRunner(subject locks.Subject) *Runner { return &Runner{subject: subject} }
 
 // Play is like the package-level [Play] but uses the Runner's lock.
-func (r *Runner) Play(t *testing.T, s world.Scenario, also ...judge.Invariant) verdict.Report {
+func (r *Runner) Play(t *testing.T, s world.Scenario, also ...oracle.Invariant) verdict.Report {
 	t.Helper()
 	if r.preflight == nil {
 		r.preflight = new(preflight.Check(t, r.subject))
@@ -98,7 +98,7 @@ func (r *Runner) Play(t *testing.T, s world.Scenario, also ...judge.Invariant) v
 	if s.OneProcess {
 		subject = inOneProcess(subject)
 	}
-	promises := append([]judge.Invariant{s.About}, also...)
+	promises := append([]oracle.Invariant{s.About}, also...)
 	var problem *bubble.Problem
 	report := verdict.RunRace(s, func(run func(*world.World)) {
 		problem = embedded.Run(t, subject, 3, promises, run)

@@ -12,9 +12,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
-	"redislocklab/simulations/excerpt"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
+	"redislocklab/simulations/internal/support/excerpt"
 )
 
 var packageClause = regexp.MustCompile(`(?m)^package \w+$`)

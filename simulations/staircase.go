@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
 )
 
 // scenarios lists the races in lesson order. Each race names the locks that
@@ -17,7 +17,7 @@ import (
 // None of the articles' locks renews its lease, reports a loss or has a fencing
 // token. Like stages 1 to 4, they all fail overrun, partition and
 // stop-the-world.
-var scenarios = course.Add(
+var scenarios = racespec.Add(
 	crashBeforeExpire, misdelete, gcPause,
 	handoff, waitBudget, holderCrash, lostReply, resent,
 	overrun, partition, deadConnection,
@@ -35,21 +35,21 @@ func Expected(race, lock string) verdict.Verdict {
 		return ""
 	}
 	lock, _, _ = strings.Cut(path.Base(lock), "_")
-	return course.Races[race].Verdict(lock)
+	return racespec.Races[race].Verdict(lock)
 }
 
 // Cell is like [Expected] but identifies the lock by its zero-based index in
 // beyond.Columns.
 func Cell(race string, nth int) verdict.Verdict {
-	if nth < 0 || nth >= len(course.Columns) {
+	if nth < 0 || nth >= len(racespec.Columns) {
 		return ""
 	}
-	return Expected(race, course.Columns[nth])
+	return Expected(race, racespec.Columns[nth])
 }
 
 // Answer returns the index in beyond.Columns of the first lock that passes the
 // race, which identifies the lesson that solves the problem. It returns -1 if
 // no lock passes or there is no such race.
 func Answer(race string) int {
-	return slices.IndexFunc(course.Columns, func(lock string) bool { return Expected(race, lock) == verdict.Holds })
+	return slices.IndexFunc(racespec.Columns, func(lock string) bool { return Expected(race, lock) == verdict.Holds })
 }

@@ -8,8 +8,8 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/verdict"
 )
 
 // Every race on every lock gives the expected verdict. To print one run:
@@ -42,7 +42,7 @@ func TestExpectedVerdictsMatchTheColumns(t *testing.T) {
 			require.Contains(t, []verdict.Verdict{verdict.Holds, verdict.Broken, verdict.NotOffered}, want, "%s on %s", race.Name, subject.Name)
 			require.Equal(t, want, simulations.Cell(race.Name, i), "%s on %s", race.Name, subject.Name)
 		}
-		require.Empty(t, simulations.Cell(race.Name, len(columns)), "course.Columns has a lock too many")
+		require.Empty(t, simulations.Cell(race.Name, len(columns)), "racespec.Columns has a lock too many")
 	}
 	require.Equal(t, "stage3_lua", columns[simulations.Answer("gc-pause")].Name)
 	require.Equal(t, -1, simulations.Answer("no-such-race"))
@@ -52,12 +52,12 @@ func TestExpectedVerdictsMatchTheColumns(t *testing.T) {
 }
 
 func TestRacesAreComplete(t *testing.T) {
-	require.Len(t, course.Races, len(beyond.Rows()), "two races have the same name")
+	require.Len(t, racespec.Races, len(beyond.Rows()), "two races have the same name")
 	for _, race := range simulations.Scenarios() {
-		require.NotEmpty(t, course.Races[race.Name].Summary, "%s has no Summary", race.Name)
-		require.NotEmpty(t, course.Races[race.Name].Cost, "%s has no Cost", race.Name)
+		require.NotEmpty(t, racespec.Races[race.Name].Summary, "%s has no Summary", race.Name)
+		require.NotEmpty(t, racespec.Races[race.Name].Cost, "%s has no Cost", race.Name)
 	}
-	for _, race := range course.Races {
+	for _, race := range racespec.Races {
 		for _, lock := range race.Breaks {
 			require.True(t, lock == "articles" || race.Verdict(lock) == verdict.Broken, "%s cannot run on %q", race.Name, lock)
 		}

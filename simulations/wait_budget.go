@@ -3,10 +3,10 @@ package simulations
 import (
 	"time"
 
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // In waitBudget, the network is slow, but the wait must still respect its
@@ -16,11 +16,11 @@ import (
 //
 // block-forever has no timeout, and its article does not promise one. It fails
 // here only because this race sets a timeout anyway.
-var waitBudget = course.Race{
+var waitBudget = racespec.Race{
 	Scenario: world.Scenario{
 		Name:  "wait-budget",
 		What:  i18n.Mark("the network is slow, and the wait has a timeout"),
-		About: judge.BoundedWait,
+		About: oracle.BoundedWait,
 		Waits: true,
 		Story: func(w *world.World) {
 			a, b, c := w.A, w.B, w.C
@@ -36,6 +36,6 @@ var waitBudget = course.Race{
 		},
 	},
 	Summary: i18n.Mark("a timeout on a slow network"),
-	Cost:    course.LateWait,
+	Cost:    racespec.LateWait,
 	Breaks:  []string{"block-forever", "block-budget"},
 }

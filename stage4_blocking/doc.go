@@ -2,7 +2,7 @@
 // the lock or its context is done (article 3).
 //
 // This package is the hardened version of the short lock that lesson 4 teaches,
-// simulations/internal/waiters/waking.go. Read that one first, and then the
+// simulations/internal/course/waiters/waking.go. Read that one first, and then the
 // loop in wait, in lock.go.
 //
 // # The queue
@@ -96,7 +96,7 @@
 //
 // A receipt takes about 100 bytes on Redis 8.8 and about 150 on Redis 7.0.
 // So 1,000 releases per second with a ten-minute TTL need 60 to 90 MB. To
-// measure it, run this command in simulations/realredis:
+// measure it, run this command in simulations/internal/simulator/realredis:
 //
 //	go test -tags long -v -run TestMemoryOfReceipts
 //

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/contract"
+	"redislocklab/simulations/internal/check/contract"
 )
 
 // A frozen waiter stays subscribed but sends no request, so its wake-up is lost.

@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // Article 1 says in part 2 that the value of part 1 can repeat: every process has a thread 1, so two holders
@@ -60,7 +60,7 @@ func TestThreadTokenIsReused(t *testing.T) {
 // millisecond after the end of the lease, A and B both work, without any DEL.
 func TestExclusionEndsWithTheLease(t *testing.T) {
 	for _, listing := range []string{"article1/simple", "article1/owner"} {
-		report := run(t, listing, judge.Exclusion, func(w *world.World) {
+		report := run(t, listing, oracle.Exclusion, func(w *world.World) {
 			w.A.TryLock(lease)
 			w.Advance(lease + moment)
 			w.B.TryLock(lease)
@@ -87,11 +87,11 @@ func TestLuaAllowsLateWrite(t *testing.T) {
 		w.A.Unlock()
 		w.MustOwn(w.B)
 	}
-	release := run(t, "article1/lua", judge.OwnerOnly, lateWrite)
+	release := run(t, "article1/lua", oracle.OwnerOnly, lateWrite)
 	require.Equal(t, verdict.Holds, release.Verdict)
 	require.Equal(t, "B", event(t, release.Trace, "A", "write accepted").Owner)
 	require.Equal(t, "B", event(t, release.Trace, "A", "unlock.lua -> 0").Owner)
-	write := run(t, "article1/lua", judge.Fenced, lateWrite)
+	write := run(t, "article1/lua", oracle.Fenced, lateWrite)
 	require.Equal(t, verdict.Broken, write.Verdict)
 	require.Contains(t, write.Violation.Text, "accepted A's write after a newer holder's write")
 }

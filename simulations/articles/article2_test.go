@@ -8,16 +8,16 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // Article 2, method 1. The process crashes between SETNX and EXPIRE. The article names this gap, but says that
 // the lock may then expire too early. The key is still there after a year.
 func TestSetnxWithoutExpireNeverExpires(t *testing.T) {
-	report := run(t, "article2/setnx-expire", judge.NoOrphan, func(w *world.World) {
+	report := run(t, "article2/setnx-expire", oracle.NoOrphan, func(w *world.World) {
 		w.A.PauseBefore("expire")
 		w.A.TryLock(lease)
 		w.A.Kill()
@@ -79,7 +79,7 @@ func TestSetNXEXIsOneCommand(t *testing.T) {
 			require.True(b, b.take(find(t, name).New(p.client, "order")))
 			commands, bytes = p.commands(), len(fmt.Sprint(p.Arguments()))
 		})
-		report := run(t, name, judge.NoOrphan, func(w *world.World) {
+		report := run(t, name, oracle.NoOrphan, func(w *world.World) {
 			w.A.SlowDown(oneWay)
 			w.A.TryLock(lease)
 			w.Advance(time.Second)
@@ -111,9 +111,9 @@ func TestEarlyExpiryIsNoDeadlock(t *testing.T) {
 		w.Advance(lease)
 		w.MustOwn(w.B)
 	}
-	require.Equal(t, verdict.Holds, run(t, "article3/block-budget", judge.BoundedWait, endsEarly).Verdict)
+	require.Equal(t, verdict.Holds, run(t, "article3/block-budget", oracle.BoundedWait, endsEarly).Verdict)
 
-	report := run(t, "article3/block-budget", judge.Exclusion, endsEarly)
+	report := run(t, "article3/block-budget", oracle.Exclusion, endsEarly)
 	require.Equal(t, verdict.Broken, report.Verdict)
 	require.Equal(t, "A and B are in the critical section at the same time", report.Violation.Text)
 }

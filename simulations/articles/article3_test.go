@@ -9,10 +9,10 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
 )
 
 // Article 3 describes the value as the time at which the lock expires. It is the request ID; only Redis
@@ -71,7 +71,7 @@ func TestWaitersTryAtTheSameTime(t *testing.T) {
 // Article 3, block-budget. Only the sleeps count: with a limit of one second, and calls that take half a
 // second, eleven calls and eleven sleeps take 6.6 seconds.
 func TestBlockBudgetExceedsItsLimit(t *testing.T) {
-	report := run(t, "article3/block-budget", judge.BoundedWait, func(w *world.World) {
+	report := run(t, "article3/block-budget", oracle.BoundedWait, func(w *world.World) {
 		w.A.TryLock(lease)
 		w.B.SlowDown(250 * time.Millisecond) // each way
 		w.B.Lock(lease, time.Second)
@@ -108,7 +108,7 @@ func TestLateHolderDeletesOthersLock(t *testing.T) {
 		w.B.TryLock(lease)
 		w.Advance(time.Second)
 	}
-	asDescribed := run(t, "article1/simple", judge.OwnerOnly, func(w *world.World) {
+	asDescribed := run(t, "article1/simple", oracle.OwnerOnly, func(w *world.World) {
 		overrun(w)
 		w.B.Unlock() // it is fast
 		w.A.Unlock()
@@ -117,7 +117,7 @@ func TestLateHolderDeletesOthersLock(t *testing.T) {
 	event(t, asDescribed.Trace, "B", "DEL -> 1") // its own
 	event(t, asDescribed.Trace, "A", "DEL -> 0") // its key was deleted before
 
-	inFact := run(t, "article1/simple", judge.OwnerOnly, func(w *world.World) {
+	inFact := run(t, "article1/simple", oracle.OwnerOnly, func(w *world.World) {
 		overrun(w)
 		w.A.Unlock() // it is late
 	})

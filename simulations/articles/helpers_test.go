@@ -9,14 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/embedded"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/embedded"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/trace"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 const (
@@ -100,7 +100,7 @@ func race(t *testing.T, name string) world.Scenario {
 }
 
 // run runs a scenario with the lock of that name, and judges one promise.
-func run(t *testing.T, name string, about judge.Invariant, scenario func(*world.World)) verdict.Report {
+func run(t *testing.T, name string, about oracle.Invariant, scenario func(*world.World)) verdict.Report {
 	t.Helper()
 	return simulations.Play(t, world.Scenario{Name: t.Name(), About: about, Story: scenario}, find(t, name))
 }

@@ -12,14 +12,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/commands"
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/external"
-	"redislocklab/simulations/internal/maven"
+	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/judge/external"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/maven"
+	"redislocklab/simulations/internal/ui/commands"
+	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/verdict"
 )
 
 // javaClasses has the classes in the folder java, by the name of the same lock in Go.

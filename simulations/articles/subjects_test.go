@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
 )
 
 func TestVerdicts(t *testing.T) {

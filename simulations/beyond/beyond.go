@@ -15,11 +15,11 @@ import (
 	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/beyond/native"
 	"redislocklab/simulations/beyond/quorum"
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/world"
 )
 
 // Subjects returns the three locks. The quorum has three nodes.
@@ -56,36 +56,36 @@ const ttl = 10 * time.Second
 func Scenarios() []world.Scenario { return slices.Clone(scenarios) }
 
 // In these races, Breaks considers only fenced and quorum.
-var scenarios = course.Add([]course.Race{
+var scenarios = racespec.Add([]racespec.Race{
 	{
 		Scenario: world.Scenario{
-			Name: "fence-lost", About: judge.Fenced, OwnServers: true, Story: fenceLost,
+			Name: "fence-lost", About: oracle.Fenced, OwnServers: true, Story: fenceLost,
 			What: i18n.Mark("a failover loses the lock and its fencing token counter"),
 		},
 		Breaks: []string{"fenced"},
 	},
 	{
 		Scenario: world.Scenario{
-			Name: "node-down", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
+			Name: "node-down", About: oracle.Exclusion, Nodes: 3, OwnServers: true, Story: nodeDown,
 			What: i18n.Mark("a node crashes, and the lock keeps working on the others"),
 		},
 	},
 	{
 		Scenario: world.Scenario{
-			Name: "restart-empty", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty,
+			Name: "restart-empty", About: oracle.Exclusion, Nodes: 3, OwnServers: true, Story: restartEmpty,
 			What: i18n.Mark("a node loses its keys and restarts before the lease expires"),
 		},
 		Breaks: []string{"quorum"},
 	},
 	{
 		Scenario: world.Scenario{
-			Name: "restart-late", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
+			Name: "restart-late", About: oracle.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
 			What: i18n.Mark("the same, but the node stays down for longer than any TTL"),
 		},
 	},
 	{
 		Scenario: world.Scenario{
-			Name: "clock-jump", About: judge.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump,
+			Name: "clock-jump", About: oracle.Exclusion, Nodes: 3, OwnServers: true, Story: clockJump,
 			What: i18n.Mark("a node's clock jumps, so the lease expires too early there"),
 		},
 		Breaks: []string{"quorum"},
@@ -111,7 +111,7 @@ func nodeDown(w *world.World) {
 	w.MustOwn(a)
 	w.Redis[0].Crash()
 	b.TryLock(ttl)
-	w.Check(judge.Honest)
+	w.Check(oracle.Honest)
 	w.Advance(ttl + ttl/2)
 	w.MustKeep(a) // A renews the lease on the other nodes
 	a.Unlock()

@@ -14,9 +14,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/clienthook"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/locks"
 )
 

@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // One binary has all mutants, each with a copy of its tests, because the compiler and the linker take longer than the

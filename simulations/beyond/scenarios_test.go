@@ -8,13 +8,13 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/internal/course"
-	"redislocklab/simulations/internal/testlevel"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/trace"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/check/racespec"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 func TestScenarios(t *testing.T) {
@@ -23,7 +23,7 @@ func TestScenarios(t *testing.T) {
 			t.Run(scenario.Name+"/"+subject.Name, func(t *testing.T) {
 				report := simulations.Play(t, scenario, subject)
 				t.Logf("\n%s", report)
-				report.Require(t, course.Races[scenario.Name].Verdict(subject.Name), scenario.About)
+				report.Require(t, racespec.Races[scenario.Name].Verdict(subject.Name), scenario.About)
 			})
 		}
 	}
@@ -32,7 +32,7 @@ func TestScenarios(t *testing.T) {
 // TryLock fails while its requests are still in flight. The release must not overtake them; otherwise
 // the key would stay for a whole lease.
 func TestReleaseDoesNotOvertake(t *testing.T) {
-	report := simulations.Play(t, world.Scenario{About: judge.NoOrphan, Story: func(w *world.World) {
+	report := simulations.Play(t, world.Scenario{About: oracle.NoOrphan, Story: func(w *world.World) {
 		w.A.SlowDown(2 * time.Second)
 		w.A.TryLock(10 * time.Second)
 		w.Advance(500 * time.Millisecond)
@@ -49,7 +49,7 @@ func TestReleaseDoesNotOvertake(t *testing.T) {
 func TestRacesAboutExclusionOrToldPauseNoProcess(t *testing.T) {
 	played := 0
 	for _, race := range beyond.Rows() {
-		if race.About != judge.Exclusion && race.About != judge.Told {
+		if race.About != oracle.Exclusion && race.About != oracle.Told {
 			continue
 		}
 		for _, lock := range beyond.Columns() {
@@ -66,13 +66,13 @@ func TestExploreFenced(t *testing.T) {
 	if testlevel.IsLong() {
 		bounds.Faults = 1
 	}
-	require.Contains(t, judge.Promises(fenced), judge.Fenced)
+	require.Contains(t, oracle.Promises(fenced), oracle.Fenced)
 	report := explorer.Explore(t, fenced, bounds)
 	report.Require(t, verdict.Holds, "")
 
-	bounds.Check = []judge.Invariant{judge.Fenced}
+	bounds.Check = []oracle.Invariant{oracle.Fenced}
 	report = explorer.Explore(t, simulations.Stages()[4], bounds)
-	report.Require(t, verdict.Broken, judge.Fenced)
+	report.Require(t, verdict.Broken, oracle.Fenced)
 	t.Logf("\n%s", report)
 }
 

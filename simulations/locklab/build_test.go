@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // busyboxPath returns a PATH like Alpine's: it has the go command, and busybox for everything else.

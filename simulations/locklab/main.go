@@ -13,7 +13,7 @@ package main
 import (
 	"os"
 
-	"redislocklab/simulations/lab"
+	"redislocklab/simulations/internal/cli/lab"
 )
 
 func main() { lab.Main(os.Args[1:]) }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // program builds the lab's program into a folder, with source as the recorded path of its source code. run runs it in a
@@ -21,7 +21,7 @@ func program(t *testing.T, folder, source string, flags ...string) (run func(fol
 	root, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	// For one package, because changing the go command's -trimpath would compile all of them again.
-	flag := "-gcflags=redislocklab/simulations/sourcecode='-trimpath=" + root + "=>" + source + "'"
+	flag := "-gcflags=redislocklab/simulations/internal/support/sourcecode='-trimpath=" + root + "=>" + source + "'"
 	output, err := exec.Command("go", slices.Concat([]string{"build", flag}, flags, []string{"-o", path, "."})...).CombinedOutput()
 	require.NoError(t, err, string(output))
 	return func(folder string, args ...string) (string, int) {

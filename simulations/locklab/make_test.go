@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // The test is long because make compiles everything again, with its own settings.

@@ -16,7 +16,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // openTerminal returns both ends of a new pseudo-terminal.

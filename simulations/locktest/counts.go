@@ -3,8 +3,8 @@ package locktest
 import (
 	"fmt"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 )
 
 // counted is a message whose wording depends on a number. Both of its formats

@@ -7,12 +7,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/golden"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/golden"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // messagesWithOne returns every message of Explore that has a count, with 1 for each.

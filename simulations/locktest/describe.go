@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/faults"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/trace"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/model/faults"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 )
 
 // These messages report how far an exploration got.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/faults"
-	"redislocklab/simulations/internal/golden"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/model/faults"
+	"redislocklab/simulations/internal/support/golden"
 )
 
 func boundsOf(options ...Option) appcheck.Bounds {

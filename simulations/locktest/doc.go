@@ -96,7 +96,7 @@
 // processes, and then the fewest steps. To measure the speed of the search, run
 // this in the lab's folder:
 //
-//	go test -run '^$' -bench . -benchtime 1x ./simulations/internal/appcheck
+//	go test -run '^$' -bench . -benchtime 1x ./simulations/internal/check/appcheck
 //
 // # Limits of the simulation
 //

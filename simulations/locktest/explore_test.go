@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/faults"
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/model/faults"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 func TestExploreInAnotherModule(t *testing.T) {

@@ -14,12 +14,12 @@ import (
 	"sync"
 	"testing"
 
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/sourcecode"
-	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
 )
 
 // TestLock tests the lock implementation that newLock constructs. It calls
@@ -165,7 +165,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 }
 
 // promises returns the broken promises, worst first, followed by the others.
-func promises(c userlock.Conclusion) []judge.Invariant {
+func promises(c userlock.Conclusion) []oracle.Invariant {
 	all := slices.Clone(c.Broken)
 	if len(c.Explorations) > 0 && !c.Unusable() {
 		for _, promise := range c.Explorations[0].Checked {
@@ -184,7 +184,7 @@ type reporter struct {
 	hiddenRace string // the first race's subtest that failed without printing its run
 }
 
-func (r *reporter) promise(t *testing.T, promise judge.Invariant) {
+func (r *reporter) promise(t *testing.T, promise oracle.Invariant) {
 	t.Helper()
 	if i := slices.Index(r.Broken, promise); i >= 0 {
 		r.fail(t, r.Violations[i])

@@ -13,11 +13,11 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/internal/testlevel"
-	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/testlevel"
+	"redislocklab/simulations/internal/ui/markdown"
 )
 
 // The module in testdata uses this package as the README describes.

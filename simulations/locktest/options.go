@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/faults"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/model/faults"
 )
 
 // An Option changes which runs [Explore] tries.

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/trace"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 )
 
 // This file handles explorations that take a long time: it reports their

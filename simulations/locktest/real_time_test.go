@@ -11,8 +11,8 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // childVariable is set in a second copy of the test binary, which runs

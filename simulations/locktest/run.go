@@ -7,7 +7,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/check/appcheck"
 )
 
 // A Run is one run of an exploration, with its own Redis server and clock. It

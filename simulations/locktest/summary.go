@@ -3,11 +3,11 @@ package locktest
 import (
 	"strings"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/inlinecode"
-	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/userlock"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/ui/drawing"
+	"redislocklab/simulations/internal/ui/markdown"
 )
 
 // go test indents a subtest's output further, and it starts each message with a

@@ -6,13 +6,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/golden"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/inlinecode"
-	"redislocklab/simulations/markdown"
-	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/golden"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/ui/drawing"
+	"redislocklab/simulations/internal/ui/markdown"
 )
 
 func requireFits(t *testing.T, columns int, text string) {

@@ -9,10 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/cause"
-	"redislocklab/simulations/internal/testlevel"
-	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/model/cause"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // The adapters that judge-your-lock.md and package userlock name work with make judge. The verdicts on redislock

@@ -11,11 +11,11 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // column is a library with its settings. "default" means those in the library's README. The other columns have those of

@@ -3,7 +3,7 @@ package peers
 import (
 	"strings"
 
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // features says what each lock offers. peers_test.go checks what a run can show.

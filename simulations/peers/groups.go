@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 )
 
 // group is a part of the output, and has a section in docs/measurements.md.

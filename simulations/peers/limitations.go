@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // limitation is something that a library does not promise, according to its documentation. It explains a cell of the

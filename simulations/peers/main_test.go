@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/userlock"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // The test binary is the program of make peers, because the simulated clock exists only in a test.

@@ -19,14 +19,14 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/embedded"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/testlevel"
+	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // The saved verdicts are the current ones; a race may have none yet.

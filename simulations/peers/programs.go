@@ -14,14 +14,14 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/commands"
-	"redislocklab/simulations/external"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/maven"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/judge/external"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/maven"
+	"redislocklab/simulations/internal/ui/commands"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // program is a library in another language, with an adapter for package external.
@@ -101,7 +101,7 @@ func (p *program) run(t *testing.T, race world.Scenario) verdict.Report {
 	for attempt := 1; ; attempt++ {
 		report := playInTime(t, race, subject, lease, server)
 		// A free lock must reach a waiter within half a second. On a busy machine, the program may be slower than that.
-		tooLate := report.Violation.Invariant == judge.BoundedWait && (race.Name == "handoff" || race.Name == "holder-crash")
+		tooLate := report.Violation.Invariant == oracle.BoundedWait && (race.Name == "handoff" || race.Name == "holder-crash")
 		if !tooLate || attempt == 3 {
 			return shorten(report)
 		}
@@ -143,7 +143,7 @@ type language struct {
 
 // The versions of the libraries.
 const (
-	redissonVersion = "3.50.0" // as in simulations/external/java/pom.xml
+	redissonVersion = "3.50.0" // as in simulations/adapters/java/pom.xml
 	redisPyVersion  = "8.2.1"
 	redlockVersion  = "4.2.0"
 	ioredisVersion  = "6.2.0"

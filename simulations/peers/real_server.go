@@ -9,10 +9,10 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/rueidis"
 
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // startServer starts a redis-server for a race, or two if the race has a failover. It also returns the lease for them.

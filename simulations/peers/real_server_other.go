@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"redislocklab/simulations/realredis"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
 )
 
 func startServer(t *testing.T, _ world.Scenario) (lease time.Duration, server realredis.Redis) {

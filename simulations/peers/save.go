@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/measured"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/cli/measured"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 // page is the document with the results, in simulations/docs.

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/measured"
-	"redislocklab/simulations/verdict"
+	"redislocklab/simulations/internal/cli/measured"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/i18n"
 )
 
 func readBlock(t *testing.T, file, name string) string {

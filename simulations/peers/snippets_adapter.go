@@ -9,7 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/rueidis/rueidislock"
 
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
 

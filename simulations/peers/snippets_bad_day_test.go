@@ -16,8 +16,8 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 func succeeds(day, context.Context) error { return nil }

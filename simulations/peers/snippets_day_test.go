@@ -18,7 +18,7 @@ import (
 	"github.com/redis/rueidis/rueidislock"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/simulator/realredis"
 )
 
 const (

@@ -19,8 +19,8 @@ import (
 	"github.com/redis/rueidis/rueidislock"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 func staysBusy(d day) { d.occupy(time.Hour) }

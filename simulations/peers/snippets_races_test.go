@@ -9,10 +9,10 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 func requireSnippetVerdict(t *testing.T, race world.Scenario, subject locks.Subject, broken bool) {
@@ -38,7 +38,7 @@ func TestSnippetOfRedsyncWhenAServerLosesItsKey(t *testing.T) {
 
 // redsync deletes its key after a lost reply, but only if its wait outlasts the read timeout of the client.
 func TestSnippetOfRedsyncWithALongWaitSurvivesALostReply(t *testing.T) {
-	race := world.Scenario{About: judge.NoOrphan, Story: func(w *world.World) {
+	race := world.Scenario{About: oracle.NoOrphan, Story: func(w *world.World) {
 		w.A.LoseReplySomewhere()
 		w.A.Lock(world.TTL, time.Minute)
 		w.Advance(6 * time.Second)
@@ -48,7 +48,7 @@ func TestSnippetOfRedsyncWithALongWaitSurvivesALostReply(t *testing.T) {
 }
 
 func TestSnippetsReleaseALockThatComesTooLate(t *testing.T) {
-	race := world.Scenario{About: judge.BoundedWait, Story: func(w *world.World) {
+	race := world.Scenario{About: oracle.BoundedWait, Story: func(w *world.World) {
 		w.A.SlowDown(400 * time.Millisecond)
 		w.A.Lock(world.TTL, 100*time.Millisecond)
 		w.Advance(5 * time.Second)
@@ -61,7 +61,7 @@ func TestSnippetsReleaseALockThatComesTooLate(t *testing.T) {
 
 func TestSnippetOfRueidislockNeedsItsLimitForAReply(t *testing.T) {
 	acquires := func(subject locks.Subject) (inside bool) {
-		simulations.Play(t, world.Scenario{About: judge.Exclusion, Story: func(w *world.World) {
+		simulations.Play(t, world.Scenario{About: oracle.Exclusion, Story: func(w *world.World) {
 			w.A.SlowDown(25 * time.Millisecond)
 			w.A.Lock(world.TTL, time.Second)
 			w.Advance(2 * time.Second)

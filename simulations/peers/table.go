@@ -3,8 +3,8 @@ package peers
 import (
 	"strings"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 )
 
 // Table is a table for a terminal, as String returns it, and for a document. Both translate the cells that are messages.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 )
 
 // note is a paragraph about a feature, or about a mark in a table. Its texts are translated when they are printed.

@@ -13,7 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/appcheck"
+	"redislocklab/simulations/internal/check/appcheck"
 )
 
 // redsync sends every command from a new goroutine, which runs the same function for Lock, Extend and Unlock.

@@ -9,12 +9,12 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/explorer"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/judge"
+	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
 )
 
 // result is the result of one race, or of an exploration, on one column.
@@ -124,7 +124,7 @@ func (c column) explore(t *testing.T) verdict.Report {
 			return withoutWait{lock}
 		}
 	}
-	return explorer.Explore(t, subject, explorer.Bounds{Actors: 2, Expiries: 1, Check: []judge.Invariant{judge.OwnerOnly}})
+	return explorer.Explore(t, subject, explorer.Bounds{Actors: 2, Expiries: 1, Check: []oracle.Invariant{oracle.OwnerOnly}})
 }
 
 // withoutWait hides the method Lock, so that the explorer uses TryLock.

@@ -9,11 +9,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/internal/testlevel"
-	"redislocklab/simulations/judge"
-	"redislocklab/simulations/trace"
-	"redislocklab/simulations/verdict"
-	"redislocklab/simulations/world"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // sameResults returns one verdict for every race and exploration; "": nothing was run.
@@ -101,7 +101,7 @@ func TestCommandsOfRedisson(t *testing.T) {
 	c := programColumns()[0] // it has the simulated clock, so no renewal can come in between
 	require.Equal(t, "RLock with lease", c.Name)
 	c.program.start(t, t)
-	report := c.run(t, world.Scenario{Name: "free-lock", About: judge.Exclusion, Story: func(w *world.World) {
+	report := c.run(t, world.Scenario{Name: "free-lock", About: oracle.Exclusion, Story: func(w *world.World) {
 		w.A.TryLock(10 * time.Second)
 		w.MustOwn(w.A)
 		w.A.Unlock()

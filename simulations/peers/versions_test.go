@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 func TestVersionsAreThoseOfTheModule(t *testing.T) {
@@ -36,7 +36,7 @@ func TestPageNamesImportsAndVersions(t *testing.T) {
 
 // The version of Redisson is that of its adapters.
 func TestVersionOfRedisson(t *testing.T) {
-	pom, err := os.ReadFile("../external/java/pom.xml")
+	pom, err := os.ReadFile("../adapters/java/pom.xml")
 	require.NoError(t, err)
 	require.Regexp(t, `<artifactId>redisson</artifactId>\s*<version>`+regexp.QuoteMeta(redissonVersion)+`</version>`, string(pom))
 }

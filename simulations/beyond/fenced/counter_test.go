@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond/fenced"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
 )
 
 // useOnce acquires and releases a lock, and returns the fencing token.

@@ -9,8 +9,8 @@ import (
 
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/beyond/fenced"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
 )
 
 const ttl = time.Second

@@ -13,8 +13,8 @@ import (
 
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/beyond/native"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
 )
 
 func TestContract(t *testing.T) {

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond/quorum"
-	"redislocklab/simulations/contract"
-	"redislocklab/simulations/embedded"
+	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/locks"
 )
 

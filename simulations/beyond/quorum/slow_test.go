@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond/quorum"
-	"redislocklab/simulations/contract"
+	"redislocklab/simulations/internal/check/contract"
 )
 
 // A slow node does not delay the others, and a key that it sets too late is deleted.

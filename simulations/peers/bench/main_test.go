@@ -16,8 +16,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/testlevel"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // The test binary is the program of make bench. It starts its own servers.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"redislocklab/simulations/drawing"
-	"redislocklab/simulations/internal/i18n"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/peers"
 )
 

@@ -12,9 +12,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/clienthook"
-	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )

@@ -12,8 +12,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )

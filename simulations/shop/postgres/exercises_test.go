@@ -13,7 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/internal/check/shopcheck"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )
 

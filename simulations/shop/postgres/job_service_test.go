@@ -15,7 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )
 

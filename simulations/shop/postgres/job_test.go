@@ -19,7 +19,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/internal/check/shopcheck"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 	renewal "redislocklab/stage5_renewal"
 )

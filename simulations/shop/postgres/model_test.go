@@ -13,9 +13,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )
 

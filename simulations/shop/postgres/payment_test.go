@@ -19,8 +19,8 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/shopcheck"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )

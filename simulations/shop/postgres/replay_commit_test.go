@@ -16,7 +16,7 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/trace"
+	"redislocklab/simulations/internal/model/trace"
 )
 
 // failsAfterEffect follows a commit in the model's trace if its reply is lost.

@@ -17,12 +17,12 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/clienthook"
-	"redislocklab/simulations/internal/schedule"
-	"redislocklab/simulations/internal/sim"
-	"redislocklab/simulations/realredis"
+	"redislocklab/simulations/internal/check/schedule"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
-	"redislocklab/simulations/trace"
 )
 
 // redisServers is one Redis server, or a primary and its replica.

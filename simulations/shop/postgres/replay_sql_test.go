@@ -7,9 +7,9 @@ import (
 	"errors"
 	"fmt"
 
+	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
-	"redislocklab/simulations/trace"
 )
 
 // These results are worded as in the model's trace.

@@ -18,12 +18,12 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/appcheck"
-	"redislocklab/simulations/internal/i18n"
-	"redislocklab/simulations/internal/shopcheck"
+	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/shop"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
-	"redislocklab/simulations/trace"
 )
 
 // Steps are recognized by their English descriptions.

@@ -1,0 +1,113 @@
+package contract
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/model/token"
+	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/support/i18n"
+)
+
+// Stage 1 stores the same word for every holder, and no token. The rules about tokens do not apply to
+// such a lock, or to one whose key is no string.
+
+// tokenInKey returns the token that the key of the lock has. If there is none, the rule does not apply.
+func (rt *ruleTest) tokenInKey() string {
+	value := rt.observer.Get(rt.ctx, rt.key()).Val()
+	rt.hasNoToken = len(value) < token.MinLength
+	return value
+}
+
+// wholeToken checks that Unlock compares the whole token: one that differs in its last letter is
+// another holder's.
+func (rt *ruleTest) wholeToken() {
+	p := rt.process()
+	rt.mustLock(p, lease)
+	value := rt.tokenInKey()
+	if rt.hasNoToken {
+		_ = p.Unlock(rt.ctx)
+		return
+	}
+	last := "A"
+	if value[len(value)-1] == 'A' {
+		last = "B"
+	}
+	other := value[:len(value)-1] + last
+	rt.noError(rt.observer.Set(rt.ctx, rt.key(), other, lease).Err(), "SET")
+	err := p.Unlock(rt.ctx)
+	rt.hasValue(other, i18n.Mark("value of the key after Unlock with a token that differs in one letter"))
+	rt.isError(err, rt.errs.NotHeld, "Unlock with a token that differs in one letter")
+	rt.noError(rt.observer.Del(rt.ctx, rt.key()).Err(), "DEL")
+}
+
+// newToken checks that the token of one acquisition does not work for the next one. A short value is a token if
+// that of another process, a second later, differs: it may be a process ID, or the time.
+func (rt *ruleTest) newToken() {
+	p := rt.process()
+	first, second := rt.nextToken(p), rt.nextToken(p)
+	if rt.hasNoToken {
+		time.Sleep(time.Second)
+		rt.hasNoToken = first == second && rt.nextToken(rt.process()) == second
+	}
+	if !rt.hasNoToken {
+		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), i18n.Text("two different tokens"),
+			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
+		rt.check(len(second) >= token.MinLength, i18n.Mark("length of the token"), i18n.Text("enough characters to be unique"), second)
+		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
+		rt.check(other != first, i18n.Mark("first tokens of two processes"), i18n.Text("two different tokens"),
+			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))
+	}
+}
+
+// nextToken acquires the lock, and releases it again.
+func (rt *ruleTest) nextToken(p *process) string {
+	rt.mustLock(p, lease)
+	value := rt.tokenInKey()
+	rt.mustUnlock(p)
+	return value
+}
+
+// sendTwice sends a single command again, as a client does that has lost the first reply.
+func sendTwice(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+	if len(cmds) == 1 {
+		_ = send(ctx, cmds)
+	}
+	return send(ctx, cmds)
+}
+
+// sentTwice checks that TryLock reports success when its command was sent twice: the first one took the
+// lock, and the second one finds its own token.
+func (rt *ruleTest) sentTwice() {
+	client := rt.connect()
+	client.AddHook(clienthook.Hook(sendTwice))
+	rt.transcript.recordCommands("A", client) // after sendTwice, so that it sees both
+	l := rt.lockOf(client, rt.name)
+	taken, err := l.TryLock(rt.ctx, lease)
+	value := rt.tokenInKey()
+	if value == "" { // neither command has taken the lock
+		rt.hasNoToken = false
+	}
+	if !rt.hasNoToken {
+		rt.check(taken && err == nil, "TryLock whose command is sent twice", "true", describeTry(taken, err))
+	}
+	rt.noError(rt.observer.Del(rt.ctx, rt.key()).Err(), "DEL")
+	_ = l.Unlock(rt.ctx)
+}
+
+func (rt *ruleTest) unlockEnded() {
+	const what = "Unlock with a context that has ended"
+	p := rt.process()
+	rt.mustLock(p, lease)
+	ended, cancel := context.WithCancel(rt.ctx)
+	cancel()
+	sent := p.wire.Sent()
+	err := p.Unlock(ended)
+	rt.isError(err, context.Canceled, what)
+	rt.check(strings.Contains(err.Error(), "before anything was sent"), what, i18n.Text("an error saying that nothing was sent"), describe(err))
+	rt.sendsNothing(p.wire, sent, what)
+	rt.mustUnlock(p, "after one with a context that had ended")
+}

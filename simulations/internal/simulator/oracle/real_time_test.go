@@ -1,0 +1,107 @@
+package oracle_test
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
+)
+
+// leasedKey is a Redis whose key only the test changes.
+type leasedKey struct{ held *oracle.Held }
+
+func (r *leasedKey) Look(string) *oracle.Held { return r.held }
+
+func (r *leasedKey) set(value string) {
+	r.held = nil
+	if value != "" {
+		r.held = &oracle.Held{Parts: map[string]string{"": value}, Ends: time.Now().Add(lease)}
+	}
+}
+
+// commandNearExpiry lets B send a command 2 ms before A's lease expires. When the judge reads the key again, it has the value.
+func commandNearExpiry(slack, takes time.Duration, value string) *oracle.Judge {
+	redis, a, b := &leasedKey{}, &oracle.Holder{Name: "A", TTL: lease}, &oracle.Holder{Name: "B", TTL: lease}
+	j := oracle.New("lock", time.Now(), slack, []oracle.Redis{redis}, []oracle.Invariant{oracle.OwnerOnly})
+	j.Driver = idle{}
+	j.Watch(a)
+	j.Watch(b)
+	redis.set("A's")
+	j.Executed(a, trace.Event{Kind: trace.Carried})
+	time.Sleep(lease - 2*time.Millisecond)
+	j.Observe(nil)
+	time.Sleep(takes)
+	redis.set(value)
+	j.Executed(b, trace.Event{Kind: trace.Carried})
+	j.End()
+	return j
+}
+
+func TestALeaseCanExpireDuringACommandInRealTime(t *testing.T) {
+	const realTime, simulated = 100 * time.Millisecond, 0
+	for name, test := range map[string]struct {
+		value    string
+		timeline []string
+		conflict trace.ConflictKind
+	}{
+		"B is refused":            {"", []string{"B carried out: A", " lease ended: "}, trace.KeyDeleted},
+		"B acquires the lock":     {"B's", []string{" lease ended: ", "B carried out: B"}, trace.KeyOverwritten},
+		"B stores the same value": {"A's", []string{" lease ended: ", "B carried out: B"}, trace.LeaseChanged},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				j := commandNearExpiry(realTime, 3*time.Millisecond, test.value)
+				require.Empty(t, j.Violations())
+				var timeline []string
+				for _, e := range j.Trace()[1:] {
+					timeline = append(timeline, e.Actor+" "+string(e.Kind)+": "+e.Owner)
+				}
+				require.Equal(t, test.timeline, timeline)
+
+				for why, j := range map[string]*oracle.Judge{
+					"the lease had not expired":     commandNearExpiry(realTime, time.Millisecond, test.value),
+					"a simulation sees each expiry": commandNearExpiry(simulated, 3*time.Millisecond, test.value),
+				} {
+					require.NotNil(t, j.Broken(), why)
+					require.Equal(t, test.conflict, j.Trace()[1].Conflict.Kind, why)
+				}
+			})
+		})
+	}
+}
+
+func TestAHoldersOwnCommandIsNotTakenForARelease(t *testing.T) {
+	for name, test := range map[string]struct {
+		unlock func(*oracle.Judge, *oracle.Holder) // nil: the command is a renewal
+	}{
+		"a late renewal":       {},
+		"Unlock came in time":  {(*oracle.Judge).Unlocked},
+		"Unlock came too late": {(*oracle.Judge).UnlockFailed},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			redis, a := &leasedKey{}, &oracle.Holder{Name: "A", TTL: lease}
+			j := oracle.New("lock", time.Now(), 100*time.Millisecond, []oracle.Redis{redis}, nil)
+			j.Driver = idle{}
+			j.Watch(a)
+			redis.set("A's")
+			j.Executed(a, trace.Event{Kind: trace.Carried})
+			j.Acquired(a)
+			a.Inside = test.unlock == nil
+			time.Sleep(lease + time.Millisecond)
+			redis.set("")
+			j.Executed(a, trace.Event{Kind: trace.Carried})
+			j.Observe(nil)
+			require.True(t, j.Trace().Has(trace.LeaseEnded), name)
+			if test.unlock != nil {
+				test.unlock(j, a)
+				require.Empty(t, j.Violations(), name)
+			} else {
+				require.Equal(t, oracle.Told, j.Violations()[0].Invariant, "the holder is still working")
+			}
+		})
+	}
+}

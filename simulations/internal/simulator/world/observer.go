@@ -1,0 +1,121 @@
+package world
+
+import (
+	"time"
+
+	"redislocklab/simulations/internal/model/faults"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/sim"
+)
+
+// observer tells the judge what the runtime reports, and what that means for the holder of a lock.
+type observer struct{ *World }
+
+func (w *World) actorOf(p *sim.Process) *Actor { return w.actors[p.Index] }
+
+func (o observer) Record(p *sim.Process, e trace.Event) {
+	a := o.actorOf(p)
+	h := &a.holder
+	switch e.Kind {
+	case trace.Stopped:
+		h.Stopped = true
+		if e.Command.Name == "" { // a pause before a command counts when that command departs
+			h.StoppedAt, h.Delayed = o.now(), true
+		}
+	case trace.WentOn:
+		h.Stopped, a.pausedUntil = false, o.now()
+		o.judge.Resumed(h)
+	}
+	if e.Kind != trace.ReplyLost || !p.Disconnected() { // a client notices a broken connection at once
+		o.excuse(a, faults.EventOf(e.Kind).Excuses)
+	}
+	o.judge.Record(h, e)
+}
+
+// excuse tells the judge what the lock of an actor cannot prevent after a fault.
+func (o observer) excuse(a *Actor, excuses faults.Excuses) {
+	if excuses.Has(faults.KeyLeft) {
+		a.holder.LostOne = true
+	}
+	if excuses.Has(faults.EarlyLoss) {
+		a.holder.Delayed = true
+	}
+	if excuses.Has(faults.LateReturn) {
+		a.sentLate = o.now()
+		o.judge.Resumed(&a.holder)
+	}
+}
+
+func (o observer) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
+	o.judge.RecordSubscription(at, &o.actorOf(p).holder, e)
+}
+
+func (o observer) Departs(p *sim.Process, step *sim.Step) {
+	a, now := o.actorOf(p), o.now()
+	if a.holder.Waits && step.FollowsWait {
+		a.attemptBegan = step.Since
+	}
+	if !step.TimedOut && now-step.Since > sim.DefaultReadTimeout { // see deadline
+		a.pausedUntil = now
+		o.judge.ShowPause(&a.holder, step.Since)
+	}
+	a.holder.Delayed = now > step.Since+o.clock.Slack() || p.Far() || p.LosesRequest()
+	if step.Context.Err() != nil { // the client nearly always refuses to send it, so the lock may return late
+		a.sentLate = now
+	}
+	if a.holder.Waits && now > a.holder.BudgetEnd {
+		a.lateCommands++
+	}
+}
+
+func (o observer) Sends(p *sim.Process, e trace.Event) func() {
+	a := o.actorOf(p)
+	a.checkLeaseAtCall()
+	return o.judge.Sends(&a.holder, e)
+}
+
+func (o observer) Executed(p *sim.Process, e trace.Event) {
+	h := &o.actorOf(p).holder
+	if p.InCall() { // a renewal after the last call gives the process no chance to release the lock
+		h.LostOne = false
+	}
+	o.judge.Executed(h, e)
+}
+
+func (o observer) ExecutedLate(p *sim.Process, e trace.Event) {
+	if o.judge.ExecutedLate(&o.actorOf(p).holder, e) {
+		p.AddToHistory(o.now(), e.Node, "late effect") // the process does not see it, but the judge remembers it
+	}
+}
+
+func (o observer) AwaitsReply(p *sim.Process) func() {
+	h := &o.actorOf(p).holder
+	gaveBack := h.GaveBack
+	return func() { h.GaveBack = gaveBack } // the lock learns what this command did
+}
+
+func (o observer) CrashesAtStep(p *sim.Process, fault faults.ID) {
+	h := &o.actorOf(p).holder
+	mayBeWoken := h.Waits && p.StepsTaken() > 1                     // not before its first command
+	wastesWakeUp := fault == faults.Crash || o.judge.Owner() == nil // it crashes without having acquired the lock
+	if mayBeWoken && wastesWakeUp {
+		o.judge.WakeUpLost(h)
+	}
+}
+
+func (o observer) Ended(p *sim.Process) {
+	h := &o.actorOf(p).holder
+	h.Dead, h.Died = true, o.now()
+	h.Inside, h.Waits = false, false
+}
+
+func (o observer) Idle() {
+	if o.prober != nil {
+		o.prober.update()
+	}
+}
+
+func (o observer) NameScript(sha, name string) { o.judge.NameScript(sha, name) }
+func (o observer) Endless()                    { o.judge.Endless() }
+func (o observer) Observe()                    { o.judge.Observe(nil) }
+func (o observer) NextExpiry() time.Duration   { return o.judge.NextEnd() }

@@ -1,0 +1,97 @@
+package makeargs
+
+import (
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/commands"
+	"redislocklab/simulations/internal/ui/spelling"
+)
+
+var (
+	lockVariables = []string{"LOCK", "PROGRAM", "JAVA_LOCK"} // each names a lock of the user
+	settings      = []string{"LAB_LANG", "REDIS_URL", "NO_COLOR"}
+)
+
+// variables has values by name. A variable that is typed without a value hides the exported one.
+type variables map[string]string
+
+// readVariables reads NAME=VALUE words. The lab's variables get their right names: "fault=1" sets FAULTS.
+func readVariables(words []string) (variables, error) {
+	v := variables{}
+	for _, word := range words {
+		name, value, _ := strings.Cut(word, "=")
+		if right := spelling.SameWord(name, variablesOf(commands.All()...)); right != "" {
+			name = right
+		}
+		if _, isSet := v[name]; isSet {
+			return nil, i18n.Errorf("there are two values for %s", name)
+		}
+		v[name] = value
+	}
+	return v, nil
+}
+
+// wordsFor returns the NAME=VALUE words of one argument of a command. Without a value, it is "NAME=", so that the command
+// itself says what is missing.
+func (v variables) wordsFor(command commands.Command, arg commands.Arg) ([]string, error) {
+	names := strings.Fields(string(arg))
+	alternatives := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == "JAVA_CP" })
+	values := v.orExported(alternatives)
+	if command.Name == "next" { // build systems often export STAGE, which must not move the bookmark
+		values = v
+	}
+	switch given := values.withValue(alternatives); {
+	case len(given) == 0:
+		return []string{names[0] + "="}, nil
+	case len(given) > 1:
+		return nil, excludeEachOther(given[0], given[1])
+	case given[0] == "JAVA_LOCK":
+		return []string{"JAVA_LOCK=" + values["JAVA_LOCK"], "JAVA_CP=" + v.orExported([]string{"JAVA_CP"})["JAVA_CP"]}, nil
+	default:
+		return []string{given[0] + "=" + values[given[0]]}, nil
+	}
+}
+
+// orExported returns v if it has a value for one of several alternatives. Otherwise, it adds the exported ones.
+func (v variables) orExported(alternatives []string) variables {
+	if len(v.withValue(alternatives)) > 0 {
+		return v
+	}
+	all := variables{}
+	for _, name := range alternatives {
+		all[name] = os.Getenv(name)
+	}
+	maps.Copy(all, v)
+	return all
+}
+
+// withValue returns those of the names that have a value.
+func (v variables) withValue(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return v[name] == "" })
+}
+
+// namesExcept returns the other names, in alphabetical order.
+func (v variables) namesExcept(known []string) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(v)), func(name string) bool { return slices.Contains(known, name) })
+}
+
+// variablesOf returns the variables that some commands read, in alphabetical order.
+func variablesOf(list ...commands.Command) (names []string) {
+	for _, command := range list {
+		for _, arg := range command.Args {
+			if arg != "%" {
+				names = append(names, strings.Fields(string(arg))...)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+func excludeEachOther(first, second string) error {
+	return i18n.Errorf("%s and %s cannot be used together: set only one of them", first, second)
+}
