@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/stagetest"
 )
 
 // A frozen waiter stays subscribed but sends no request, so its wake-up is lost.
@@ -35,7 +35,7 @@ func (q queueTest) testFrozenWaiters(t *testing.T, ttl time.Duration, order stri
 	const work = 5 * time.Millisecond
 	holder := q.holder(t, ttl)
 	live, resumed := make(chan error, len(order)), make(chan error, len(order))
-	var freezes []*contract.Stop
+	var freezes []*stagetest.Stop
 	for _, kind := range order {
 		w, results := q.startWaiter(t, ttl), live
 		if kind == 'F' {
