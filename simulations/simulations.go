@@ -2,8 +2,6 @@
 // lists the locks that fail it. [Play] runs a race against a lock, using
 // package world to execute the steps. Start with this file, then read
 // misdelete.go or any other race, and then staircase.go, which lists them all.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package simulations
 
 import (

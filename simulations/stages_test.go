@@ -14,7 +14,7 @@ import (
 
 	"redislocklab/simulations/internal/check/contract"
 	"redislocklab/simulations/internal/simulator/embedded"
-	"redislocklab/simulations/internal/support/excerpt"
+	"redislocklab/simulations/internal/support/sourcecode"
 )
 
 var packageClause = regexp.MustCompile(`(?m)^package \w+$`)
@@ -47,10 +47,10 @@ func TestSharedFilesAreIdentical(t *testing.T) {
 // The same applies to the functions in lock.go that implement stage 4's idea.
 func TestSharedFunctionsAreIdentical(t *testing.T) {
 	for _, function := range []string{"wait", "release"} {
-		want, err := excerpt.Function("../stage4_blocking", function)
+		want, err := sourcecode.Function("../stage4_blocking", function)
 		require.NoError(t, err)
 		for _, folder := range []string{"../stage5_renewal", "beyond/fenced"} {
-			got, err := excerpt.Function(folder, function)
+			got, err := sourcecode.Function(folder, function)
 			require.NoError(t, err)
 			require.Equal(t, want, got, folder)
 		}
@@ -60,9 +60,9 @@ func TestSharedFunctionsAreIdentical(t *testing.T) {
 // The quorum checks each of its clients as the stages check theirs.
 func TestQuorumRejectsTheSameClients(t *testing.T) {
 	for _, function := range []string{"checkClientType", "choosesItsServer"} {
-		want, err := excerpt.Function("../stage1_setnx", function)
+		want, err := sourcecode.Function("../stage1_setnx", function)
 		require.NoError(t, err)
-		got, err := excerpt.Function("beyond/quorum", function)
+		got, err := sourcecode.Function("beyond/quorum", function)
 		require.NoError(t, err)
 		require.Equal(t, want, got)
 	}

@@ -36,8 +36,6 @@
 // They get the same verdicts as the Go ports, except in the race resent. All eight ports fail it, but the
 // five Jedis locks pass because Jedis does not resend commands. Spring sends EX before NX, and article 3
 // creates its own client, so it does not check the client's type.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package articles
 
 import (

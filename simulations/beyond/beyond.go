@@ -1,8 +1,6 @@
 // Package beyond has three locks that go beyond the stages. Two of them solve problems that no stage
 // can: fenced has a fencing token, for a store that refuses late writes, and quorum locks a majority of
 // several Redis servers. The third, native, is stage 3 without a script. simulations/docs/beyond.md describes them.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package beyond
 
 import (

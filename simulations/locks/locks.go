@@ -139,8 +139,3 @@ func WithRedis(f func(connect func() redis.UniversalClient)) {
 		return client
 	})
 }
-
-// Teller is the old name of LossNotifier.
-//
-// Deprecated: use LossNotifier.
-type Teller = LossNotifier

@@ -5,7 +5,7 @@ import (
 
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/support/printable"
 	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/internal/ui/markdown"
 )
@@ -50,6 +50,6 @@ func notJudged(reason string) string {
 
 // fill wraps a paragraph. Commands in backticks and paths stay on one line.
 func fill(columns int, paragraph string) string {
-	lines := drawing.Fill(columns, inlinecode.ProtectPaths(inlinecode.Protect(paragraph)))
-	return inlinecode.Restore(strings.TrimSuffix(lines, "\n"))
+	lines := drawing.Fill(columns, printable.ProtectPaths(printable.Protect(paragraph)))
+	return printable.Restore(strings.TrimSuffix(lines, "\n"))
 }

@@ -10,7 +10,7 @@ import (
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/golden"
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/support/printable"
 	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/internal/ui/markdown"
 )
@@ -57,14 +57,14 @@ func TestChineseCommandsAndPathsStayOnOneLine(t *testing.T) {
 	for _, code := range []string{
 		"`make -C ../学习资料/lab judge PROGRAM='go run 订单服务'`",
 		"../学习资料/分布式锁/program.go", `D:\学习资料\分布式锁`, "分布式锁.go:52",
-		inlinecode.Path("../my projects/lab/program.go"), inlinecode.Path("../资料（新）/实验"), inlinecode.Path("订单服务"),
+		printable.ProtectPath("../my projects/lab/program.go"), printable.ProtectPath("../资料（新）/实验"), printable.ProtectPath("订单服务"),
 	} {
 		for length := range logColumns / 2 {
 			sentence := strings.Repeat("字", length) + "：" + code + "，" + strings.Repeat("字", logColumns)
 			for columns, text := range map[int]string{logColumns: listItem(sentence), firstLineColumns: notJudged(sentence)} {
 				requireFits(t, columns, text)
 				require.Contains(t, text, strings.Trim(code, "`"))
-				require.NotContains(t, text, string(inlinecode.Joiner))
+				require.NotContains(t, text, string(printable.Joiner))
 			}
 		}
 	}

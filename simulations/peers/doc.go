@@ -23,6 +23,4 @@
 //
 // rueidislock sends its commands through go-redis, whose hooks control the processes. The hooks do not see the
 // invalidation messages of client tracking, so the race partition does not stop those.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package peers

@@ -26,8 +26,6 @@
 //
 // Replays do not cover faults of PostgreSQL itself, deadlocks, isolation levels other than READ COMMITTED, or what a
 // transaction may do after a statement that was cancelled or rejected during a wait.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package postgres
 
 import (

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"redislocklab/simulations/internal/simulator/frames"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
 // A goroutine can outlive its process. But if none does, no time must pass before the assertions, which may look at a
@@ -163,7 +163,7 @@ func (b *background) remaining() (n int) {
 		return 0
 	}
 	for _, g := range x.guard.Goroutines() {
-		if slices.ContainsFunc(g.Frames, frames.IsApplication) && frames.GoroutineIn(g.Text) != x.test.goroutine {
+		if slices.ContainsFunc(g.Frames, stacktrace.IsApplication) && stacktrace.GoroutineIn(g.Text) != x.test.goroutine {
 			n++
 		}
 	}

@@ -10,8 +10,8 @@ import (
 
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -134,7 +134,7 @@ func (p *process) inOtherSystem(code func()) {
 	x, done := p.x, make(chan struct{})
 	go func() {
 		defer close(done)
-		x.test.otherSystem.Store(new(frames.CurrentGoroutine()))
+		x.test.otherSystem.Store(new(stacktrace.CurrentGoroutine()))
 		defer x.test.otherSystem.Store(nil)
 		x.protect(p.Name, code)
 	}()
@@ -150,7 +150,7 @@ func (p *process) inOtherSystem(code func()) {
 // isOtherSystem reports whether inOtherSystem has started the calling goroutine.
 func (x *execution) isOtherSystem() bool {
 	goroutine := x.test.otherSystem.Load()
-	return goroutine != nil && *goroutine == frames.CurrentGoroutine()
+	return goroutine != nil && *goroutine == stacktrace.CurrentGoroutine()
 }
 
 const (

@@ -5,7 +5,6 @@ import (
 	"context"
 	"runtime"
 
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
@@ -69,7 +68,7 @@ func (g hookGuard) Allow() error {
 	}
 	var callers [64]uintptr
 	stack := stacktrace.Callers(callers[:runtime.Callers(2, callers[:])])
-	if frames.BypassesHooks(stack) {
+	if stacktrace.BypassesHooks(stack) {
 		g.x.refuse(i18n.Errorf(copiedClient, sourceLine(stack)))
 	}
 	return nil

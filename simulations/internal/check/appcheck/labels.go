@@ -8,7 +8,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/model/token"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/sim"
 )
@@ -70,7 +69,7 @@ func withoutRandomWords(text string) string {
 
 func (l labels) Argument(value string) string {
 	const longest = 256 // longer values are scripts, or are cut off in a timeline
-	if len(value) < token.MinLength || len(value) > longest {
+	if len(value) < trace.MinTokenLength || len(value) > longest {
 		return value
 	}
 	for word := range strings.FieldsFuncSeq(value, separatesWords) {

@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
 // precautions make runs repeat. They cost time, so an exploration takes each only after a run that needs it.
@@ -193,5 +193,5 @@ func (x *execution) rank(s *sim.Step) []uint64 {
 // goroutineAndParent returns the numbers of the calling goroutine, and of the one that has started it.
 func goroutineAndParent() (own, parent string) {
 	stack := string(debug.Stack())
-	return frames.GoroutineIn(stack), parentIn(stack)
+	return stacktrace.GoroutineIn(stack), parentIn(stack)
 }

@@ -16,8 +16,8 @@ import (
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/simulator/embedded"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -148,7 +148,7 @@ func (x *execution) runProgram(program Program) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		x.test.goroutine = frames.CurrentGoroutine()
+		x.test.goroutine = stacktrace.CurrentGoroutine()
 		x.protect("", func() { program(&Run{x}) })
 	}()
 	<-done
@@ -170,7 +170,7 @@ func (x *execution) runProgram(program Program) {
 }
 
 func (p *process) run(token *sim.RunToken) {
-	p.goroutine.Store(frames.CurrentGoroutine())
+	p.goroutine.Store(stacktrace.CurrentGoroutine())
 	token.Release()
 	defer token.YieldReturn()
 	ctx := p.x.withoutNetwork(context.WithValue(p.Context(), processKey{}, p))

@@ -8,17 +8,16 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
 // sourceLine returns the innermost line of the user, or else that of a library: "shop.go:31".
 func sourceLine(stack []stacktrace.Frame) string {
-	if own := frames.OfUser(stack); len(own) > 0 {
+	if own := stacktrace.OfUser(stack); len(own) > 0 {
 		return own[0].String()
 	}
-	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return !frames.IsPlumbing(f) && !frames.IsScriptHelper(f) })
+	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return !stacktrace.IsPlumbing(f) && !stacktrace.IsScriptHelper(f) })
 	if i < 0 {
 		return i18n.Text(unknownLine)
 	}
@@ -28,8 +27,8 @@ func sourceLine(stack []stacktrace.Frame) string {
 // commandLine returns the line that a timeline shows for a command. caller is the stack of the call that has started the
 // command's goroutine, or nil if there is none.
 func commandLine(command, caller []stacktrace.Frame) string {
-	if own := append(frames.OfUser(command), frames.OfUser(caller)...); len(own) > 0 {
-		return frames.Preferred(own).String()
+	if own := append(stacktrace.OfUser(command), stacktrace.OfUser(caller)...); len(own) > 0 {
+		return stacktrace.Preferred(own).String()
 	}
 	return sourceLine(command)
 }
@@ -54,11 +53,11 @@ func currentLine() string {
 // that calls this method tells more, unless WithLock calls it. A step that the lab itself takes has no line.
 func stepLine(callers []uintptr) string {
 	stack := stacktrace.Callers(callers)
-	if !slices.ContainsFunc(stack, func(f stacktrace.Frame) bool { return frames.IsApplication(f) || !frames.IsPlumbing(f) }) {
+	if !slices.ContainsFunc(stack, func(f stacktrace.Frame) bool { return stacktrace.IsApplication(f) || !stacktrace.IsPlumbing(f) }) {
 		return ""
 	}
-	i := slices.IndexFunc(stack, frames.IsApplication)
-	if i >= 0 && i+1 < len(stack) && frames.IsApplication(stack[i+1]) && isMethod(stack[i]) && !frames.IsLockFunction(stack[i+1]) {
+	i := slices.IndexFunc(stack, stacktrace.IsApplication)
+	if i >= 0 && i+1 < len(stack) && stacktrace.IsApplication(stack[i+1]) && isMethod(stack[i]) && !stacktrace.IsLockFunction(stack[i+1]) {
 		return stack[i+1].String()
 	}
 	return sourceLine(stack)
@@ -89,7 +88,7 @@ func (o *origins) add(processes []*process, all []stacktrace.Goroutine) {
 	}
 	ofLibraries := slices.DeleteFunc(slices.Clone(all), runsUserCode)
 	for _, caller := range all {
-		if p := byGoroutine[frames.GoroutineIn(caller.Text)]; p != nil {
+		if p := byGoroutine[stacktrace.GoroutineIn(caller.Text)]; p != nil {
 			o.addChildren(p, caller, all)
 		} else if runsUserCode(caller) {
 			o.addChildren(byGoroutine[parentIn(caller.Text)], caller, ofLibraries)
@@ -100,9 +99,9 @@ func (o *origins) add(processes []*process, all []stacktrace.Goroutine) {
 // addChildren records the candidates that caller has started during its current call.
 func (o *origins) addChildren(p *process, caller stacktrace.Goroutine, candidates []stacktrace.Goroutine) {
 	for _, g := range candidates {
-		number := frames.GoroutineIn(g.Text)
+		number := stacktrace.GoroutineIn(g.Text)
 		function, inCall := startedDuring(caller.Frames, g)
-		if inCall && parentIn(g.Text) == frames.GoroutineIn(caller.Text) && o.index(number) < 0 {
+		if inCall && parentIn(g.Text) == stacktrace.GoroutineIn(caller.Text) && o.index(number) < 0 {
 			*o = append(*o, origin{p, number, function, g.Frames, caller.Frames})
 		}
 	}
@@ -112,12 +111,12 @@ func (o origins) index(goroutine string) int {
 	return slices.IndexFunc(o, func(g origin) bool { return g.goroutine == goroutine })
 }
 
-func runsUserCode(g stacktrace.Goroutine) bool { return len(frames.OfUser(g.Frames)) > 0 }
+func runsUserCode(g stacktrace.Goroutine) bool { return len(stacktrace.OfUser(g.Frames)) > 0 }
 
 // startedDuring returns the function that a goroutine runs, and reports whether a function on this stack has started it.
 // After wg.Go, that is known only for a function literal, which is named after the function around it.
 func startedDuring(call []stacktrace.Frame, g stacktrace.Goroutine) (function string, found bool) {
-	if passed, ok := frames.PassedToGroup(g); ok {
+	if passed, ok := stacktrace.PassedToGroup(g); ok {
 		encloses := func(f stacktrace.Frame) bool { return strings.HasPrefix(passed.Function, f.Function+".") }
 		return passed.Function, slices.ContainsFunc(call, encloses)
 	}
@@ -134,7 +133,7 @@ func hasFunction(stack []stacktrace.Frame, function string) bool {
 // lineOf returns the user's line for a command that a library or a helper sends from a goroutine of its own, even after the
 // call has returned; "" if there is none. A step in the user's code is left to stepLine.
 func (o origins) lineOf(p *process, command []stacktrace.Frame, isStep bool) string {
-	byUser, i := len(frames.OfUser(command)) > 0, o.index(frames.CurrentGoroutine())
+	byUser, i := len(stacktrace.OfUser(command)) > 0, o.index(stacktrace.CurrentGoroutine())
 	if byUser && (isStep || i < 0) {
 		return ""
 	}
@@ -157,7 +156,7 @@ func (o origins) likelyCall(p *process, command []stacktrace.Frame) []stacktrace
 		return p.callOfLibrary(command)
 	}
 	for _, g := range slices.Backward(candidates) {
-		differs := func(f stacktrace.Frame) bool { return !frames.IsPlumbing(f) && !hasFunction(g.stack, f.Function) }
+		differs := func(f stacktrace.Frame) bool { return !stacktrace.IsPlumbing(f) && !hasFunction(g.stack, f.Function) }
 		if !slices.ContainsFunc(command, differs) {
 			return g.call
 		}
@@ -181,7 +180,7 @@ func (p *process) callOfLibrary(command []stacktrace.Frame) []stacktrace.Frame {
 	stack := p.stack()
 	for _, f := range command {
 		sameFolder := func(other stacktrace.Frame) bool { return path.Dir(other.File) == path.Dir(f.File) }
-		if !frames.IsPlumbing(f) && slices.ContainsFunc(stack, sameFolder) {
+		if !stacktrace.IsPlumbing(f) && slices.ContainsFunc(stack, sameFolder) {
 			return stack
 		}
 	}
@@ -191,7 +190,7 @@ func (p *process) callOfLibrary(command []stacktrace.Frame) []stacktrace.Frame {
 // stack returns the stack of the function of the process; nil if it has returned.
 func (p *process) stack() []stacktrace.Frame {
 	for _, g := range p.x.guard.Goroutines() {
-		if p.goroutine.Load() == frames.GoroutineIn(g.Text) {
+		if p.goroutine.Load() == stacktrace.GoroutineIn(g.Text) {
 			return g.Frames
 		}
 	}

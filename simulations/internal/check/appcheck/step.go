@@ -10,7 +10,6 @@ import (
 	"sync/atomic"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -54,7 +53,7 @@ func steppingProcess(ctx context.Context) *process {
 	if p == nil || p.x.isOtherSystem() {
 		return nil
 	}
-	if inAssertions := p.x.phase.Load() == asserting && frames.CurrentGoroutine() == p.x.test.goroutine; inAssertions {
+	if inAssertions := p.x.phase.Load() == asserting && stacktrace.CurrentGoroutine() == p.x.test.goroutine; inAssertions {
 		return nil
 	}
 	return p
@@ -111,7 +110,7 @@ func processOf(ctx context.Context) *process {
 
 // currentProcess returns the process whose function runs in the calling goroutine, or nil.
 func (x *execution) currentProcess() *process {
-	goroutine := frames.CurrentGoroutine()
+	goroutine := stacktrace.CurrentGoroutine()
 	for _, p := range x.processes {
 		if p.goroutine.Load() == goroutine {
 			return p

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"redislocklab/simulations/internal/simulator/frames"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
 // A sleep can end at different times after the same steps for two reasons. With a random delay, the code waits at the same
@@ -78,7 +78,7 @@ func (e *exploration) isJitter(steps []string, a, b wakeUp) (bool, error) {
 // noteWaitingLines records where the goroutines in the user's code are waiting. Their order does not count.
 func (x *execution) noteWaitingLines() {
 	for _, g := range x.guard.Goroutines() {
-		if !slices.ContainsFunc(g.Frames, frames.IsApplication) {
+		if !slices.ContainsFunc(g.Frames, stacktrace.IsApplication) {
 			continue
 		}
 		var stack fingerprint

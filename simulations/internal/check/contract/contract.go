@@ -5,8 +5,6 @@
 // Only the exercises check those in exercises.go, giving_up.go, handoff.go, recovery.go and renewal.go. process.go has
 // the processes of a rule, check.go says how it fails, and transcript.go records the commands before that. refusal.go
 // tells a second holder from a TryLock that waits. wire.go and delay.go inject network faults into a client.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package contract
 
 import (
@@ -148,14 +146,6 @@ func (r Rule) Check(t *testing.T, s locks.Subject, errs Errors, in Environment, 
 		applies = !rt.hasNoToken
 	})
 	return applies
-}
-
-// Try is like Check, with a failure in one sentence.
-//
-// Deprecated: use Check.
-func (r Rule) Try(t *testing.T, s locks.Subject, errs Errors, in Environment, report func(complaint string)) {
-	t.Helper()
-	r.Check(t, s, errs, in, func(f Failure) { report(f.String()) })
 }
 
 // ruleTest is the test of one rule.

@@ -1,11 +1,9 @@
 package contract
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"net"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -15,6 +13,7 @@ import (
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // HandoffRules returns further rules for a lock with Lock(ctx, ttl). Rules omits them, because a correct lock may poll
@@ -191,37 +190,13 @@ type countedConn struct {
 func (c *countedConn) Write(data []byte) (int, error) {
 	c.pending = append(c.pending, data...)
 	for {
-		name, rest, complete := cutCommand(c.pending)
+		command, rest, complete := resp.CutCommand(c.pending)
 		if !complete {
 			return c.Conn.Write(data)
 		}
 		c.pending = rest
-		if !strings.EqualFold(name, "ping") && !strings.EqualFold(name, "hello") {
+		if !strings.EqualFold(command[0], "ping") && !strings.EqualFold(command[0], "hello") {
 			c.counter.commands.Add(1)
 		}
 	}
-}
-
-// cutCommand removes the first command from data, which is in the Redis protocol: an array of bulk strings.
-func cutCommand(data []byte) (name string, rest []byte, complete bool) {
-	words, rest, complete := cutLength(data)
-	for i := range words {
-		var length int
-		length, rest, complete = cutLength(rest)
-		if !complete || len(rest) < length+len("\r\n") {
-			return "", nil, false
-		}
-		if i == 0 {
-			name = string(rest[:length])
-		}
-		rest = rest[length+len("\r\n"):]
-	}
-	return name, rest, complete
-}
-
-// cutLength removes the first line, such as "*3" or "$5", and returns its number.
-func cutLength(data []byte) (length int, rest []byte, complete bool) {
-	line, rest, found := bytes.Cut(data, []byte("\r\n"))
-	length, err := strconv.Atoi(strings.TrimLeft(string(line), "*$"))
-	return length, rest, found && err == nil
 }

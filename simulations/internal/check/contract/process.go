@@ -8,7 +8,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/simulator/frames"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -66,7 +66,7 @@ func (p *process) Unlock(ctx context.Context) (err error) {
 	if p.acquired.Load() {
 		err = p.Locker.Unlock(ctx)
 	} else {
-		err = frames.UnlockUnacquired(ctx, p.Locker)
+		err = stacktrace.UnlockUnacquired(ctx, p.Locker)
 	}
 	p.unlockErr.Store(&err)
 	p.transcript.recordResult(c, err)
@@ -88,7 +88,7 @@ func (p *process) Context() context.Context { return p.Locker.(locks.LossNotifie
 
 // contextWithoutLock marks a call that the author of the lock may not expect, so that a panic in it can be explained.
 func (p *process) contextWithoutLock() context.Context {
-	return frames.ContextWithoutLock(p.Locker.(locks.LossNotifier))
+	return stacktrace.ContextWithoutLock(p.Locker.(locks.LossNotifier))
 }
 
 // note adds something that happens to the process to the transcript.

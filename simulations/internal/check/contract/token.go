@@ -7,7 +7,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/model/token"
+	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -18,7 +18,7 @@ import (
 // tokenInKey returns the token that the key of the lock has. If there is none, the rule does not apply.
 func (rt *ruleTest) tokenInKey() string {
 	value := rt.observer.Get(rt.ctx, rt.key()).Val()
-	rt.hasNoToken = len(value) < token.MinLength
+	rt.hasNoToken = len(value) < trace.MinTokenLength
 	return value
 }
 
@@ -56,7 +56,7 @@ func (rt *ruleTest) newToken() {
 	if !rt.hasNoToken {
 		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), i18n.Text("two different tokens"),
 			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
-		rt.check(len(second) >= token.MinLength, i18n.Mark("length of the token"), i18n.Text("enough characters to be unique"), second)
+		rt.check(len(second) >= trace.MinTokenLength, i18n.Mark("length of the token"), i18n.Text("enough characters to be unique"), second)
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
 		rt.check(other != first, i18n.Mark("first tokens of two processes"), i18n.Text("two different tokens"),
 			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))

@@ -14,7 +14,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/model/token"
+	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -164,7 +164,7 @@ func (t *transcript) join(before, after []line) string {
 	for _, l := range slices.Concat(before, gap, t.lines, after) {
 		text += strings.ReplaceAll(l.text, t.name, shownName)
 	}
-	tokens := slices.DeleteFunc(token.InText(text, ""), isChinese)
+	tokens := slices.DeleteFunc(trace.TokensIn(text, ""), isChinese)
 	slices.SortStableFunc(tokens, func(a, b string) int { return strings.Index(text, a) - strings.Index(text, b) })
 	var names []string
 	for i, value := range tokens {

@@ -18,7 +18,7 @@ import (
 type Bounds struct {
 	Actors   int                // processes, 1 to 4
 	Expiries int                // how often a lease, or the time limit of a wait, ends while processes are slow; -1: never
-	Faults   int                // how many of FaultSteps
+	Faults   int                // how many of faults.AtSteps
 	Check    []oracle.Invariant // nil: oracle.Promises of the subject
 	Ignore   []oracle.Invariant // violations of these end their run, but not the exploration
 
@@ -38,7 +38,7 @@ type Bounds struct {
 	// OnlyPauses limits the faults to pauses: of a process, after Redis has executed its command.
 	OnlyPauses bool
 
-	// OnlyFaults limits the faults to those with these letters, such as "qr". "": all of FaultSteps.
+	// OnlyFaults limits the faults to those with these letters, such as "qr". "": all of faults.AtSteps.
 	OnlyFaults string
 
 	// These limit the work: an exploration that needs more ends with the verdict Stopped. A limit on time would make

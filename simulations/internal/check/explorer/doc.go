@@ -1,8 +1,6 @@
 // Package explorer is a model checker for locks: Explore executes every interleaving within bounds, and
 // Replay one of them. It does not know what a command means. simulations/docs/races.md introduces it to users.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # What is tried
 //
 // Each process runs the program in program.go: it acquires the lock, writes once, and unlocks. After an error other than

@@ -80,7 +80,7 @@ func TestReductionsWithBlockedCommands(t *testing.T) {
 	testlevel.Long(t)
 	lock := toy.Locker{Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
 		for ctx.Err() == nil {
-			if n, err := l.Ask(context.WithoutCancel(ctx), ttl); n > 0 || err != nil {
+			if n, err := l.Attempt(context.WithoutCancel(ctx), ttl); n > 0 || err != nil {
 				return err
 			}
 			if err := l.Client.BLPop(ctx, 12*time.Second, l.Key+":freed").Err(); err != nil && !errors.Is(err, redis.Nil) {

@@ -9,7 +9,6 @@ import (
 
 	"redislocklab/simulations/internal/check/preflight"
 	"redislocklab/simulations/internal/check/schedule"
-	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/simulator/world"
@@ -21,18 +20,6 @@ import (
 const tick = schedule.Tick
 
 var lockSchedule = regexp.MustCompile(`^([A-D][2-9]?[` + schedule.FaultLetters + `]?|t|x[2-9]?)*$`)
-
-// FaultStep is a fault that a schedule can inject at a command.
-type FaultStep = schedule.FaultStep
-
-// FaultSteps lists the faults in the order in which an exploration tries them.
-func FaultSteps() []FaultStep {
-	var steps []FaultStep
-	for _, f := range faults.AtSteps {
-		steps = append(steps, FaultStep{Letter: f.Letter, Fault: world.Fault(f.ID), Effect: i18n.Lookup(f.Effect)})
-	}
-	return steps
-}
 
 // ParseSchedule returns the steps of a schedule, or an error if the string is not a schedule.
 func ParseSchedule(text string) ([]string, error) {

@@ -3,8 +3,6 @@
 // beginning each time. Start with Play in this file, which also replays the moves. input.go has the commands of the
 // player, goal.go finds out what can be won and gives hints, and moves.go and screen.go write the text.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // PROMISES can name a promise that the lock does not make, as in "make play STAGE=3 PROMISES=exclusion".
 //
 // MOVES plays a game without typing, and so do moves on standard input, one in a line. The game omits the faults that are delays.
@@ -28,8 +26,8 @@ import (
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/simulator/world"
-	"redislocklab/simulations/internal/ui/console"
 	"redislocklab/simulations/internal/ui/drawing"
+	"redislocklab/simulations/internal/ui/terminal"
 	"redislocklab/simulations/locks"
 )
 
@@ -46,17 +44,12 @@ type Game struct {
 	// DescribeReplay returns some lines about how to repeat a run. promises is nil if the player has broken those
 	// that the lock makes.
 	DescribeReplay func(subject locks.Subject, schedule string, promises []oracle.Invariant) string
-	// Again is used if DescribeReplay is nil. It gets the promises as text, such as " PROMISES=fenced", or "".
-	//
-	// Deprecated: use DescribeReplay.
-	Again func(subject locks.Subject, schedule, promises string) string
-
-	current      state
-	hints        int // given since the last move
-	input        *bufio.Reader
-	replayers    []*explorer.Replayer     // one for each level
-	replays      map[state]position       // cache of replay
-	shortestWins map[state]verdict.Report // cache of shortestWin
+	current        state
+	hints          int // given since the last move
+	input          *bufio.Reader
+	replayers      []*explorer.Replayer     // one for each level
+	replays        map[state]position       // cache of replay
+	shortestWins   map[state]verdict.Report // cache of shortestWin
 }
 
 // state has everything that the player has chosen.
@@ -118,7 +111,7 @@ func (g *Game) Play() End {
 
 // canClear reports whether the output is a terminal that accepts control sequences.
 func (g *Game) canClear() bool {
-	return g.Terminal && console.AcceptsEscapeCodes() && os.Getenv("NO_COLOR") == ""
+	return g.Terminal && terminal.AcceptsEscapeCodes() && os.Getenv("NO_COLOR") == ""
 }
 
 // prepare creates the reader of the input, and the caches.

@@ -1,7 +1,6 @@
 package game
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -108,14 +107,7 @@ func (g *Game) describeReplay(s state) string {
 	if slices.Equal(promises, oracle.Promises(lock)) {
 		promises = nil
 	}
-	if g.DescribeReplay != nil {
-		return g.DescribeReplay(lock, s.moves, promises)
-	}
-	text := ""
-	if promises != nil {
-		text = " PROMISES=" + strings.ReplaceAll(strings.Trim(fmt.Sprint(promises), "[]"), " ", ",")
-	}
-	return g.Again(lock, s.moves, text)
+	return g.DescribeReplay(lock, s.moves, promises)
 }
 
 // help explains the commands, the bounds and the promises.

@@ -11,7 +11,6 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/simulator/bubble"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/locks"
 )
@@ -51,7 +50,7 @@ func (g *hookGuard) Allow() error {
 	var callers [64]uintptr
 	runtime.Callers(2, callers[:])
 	stack := stacktrace.Callers(callers[:])
-	if !frames.BypassesHooks(stack) || !slices.ContainsFunc(stack, startsHookChain) {
+	if !stacktrace.BypassesHooks(stack) || !slices.ContainsFunc(stack, startsHookChain) {
 		return nil
 	}
 	if line := cmp.Or(bubble.LockLine(callers[:]), goStatement()); line != "" {
@@ -65,14 +64,14 @@ func (*hookGuard) ReportResult(error) {}
 // startsHookChain reports whether go-redis passes a command to the client's first hook in this frame. A stack without such a
 // frame proves nothing, because the lock's own hook may have moved the command to another goroutine.
 func startsHookChain(f stacktrace.Frame) bool {
-	return strings.HasPrefix(f.Function, frames.ClientLibrary+"v9.(*hooksMixin).process")
+	return strings.HasPrefix(f.Function, stacktrace.ClientLibrary+"v9.(*hooksMixin).process")
 }
 
 // goStatement returns the lock's line that started the calling goroutine, or "". After "go client.Del(ctx, key)", the stack
 // itself has no line of the lock.
 func goStatement() string {
 	for _, g := range stacktrace.Parse(string(debug.Stack())) {
-		if frames.OwnerOf(g.CreatedBy) == frames.Lock {
+		if stacktrace.OwnerOf(g.CreatedBy) == stacktrace.Lock {
 			return g.CreatedBy.String()
 		}
 	}

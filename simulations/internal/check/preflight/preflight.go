@@ -1,8 +1,6 @@
 // Package preflight examines a lock before it is judged: Check. It finds out whether the lock can be
 // acquired and judged at all, and what the explorer has to know about it. Each question has a function in
 // checks.go, and calls.go makes the calls of the lock. hook_guard.go finds commands that bypass the simulation.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package preflight
 
 import (
@@ -208,8 +206,3 @@ func leftBehind(t *testing.T, subject locks.Subject, uses int) int {
 	}
 	return 0
 }
-
-// Seen is the old name of Result.
-//
-// Deprecated: use Result.
-type Seen = Result

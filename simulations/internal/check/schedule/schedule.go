@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/model/faults"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -38,13 +37,6 @@ const (
 
 // RetrySuffix follows a schedule that fails only in some runs: it is replayed until it does.
 const RetrySuffix = "+"
-
-// FaultStep is what users see of a fault that a schedule can inject at a command, as explorer.FaultStep.
-type FaultStep struct {
-	Letter string // after the step: "Ac"
-	Fault  sim.Fault
-	Effect string
-}
 
 // FaultLetters are the letters of faults.AtSteps, in the same order.
 var FaultLetters = faults.AtSteps.Letters()

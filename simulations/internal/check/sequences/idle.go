@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -51,8 +50,8 @@ func (r *run) isActive() bool {
 	}
 	current := stacktrace.CurrentBubble()
 	return slices.ContainsFunc(stacktrace.Parse(stacktrace.Dump()), func(g stacktrace.Goroutine) bool {
-		_, inLock := frames.InLock(append(g.Frames, g.CreatedBy))
-		return g.Bubble == current && (inLock || strings.Contains(g.Text, frames.ClientLibrary+"v9.(*channel)"))
+		_, inLock := stacktrace.InLock(append(g.Frames, g.CreatedBy))
+		return g.Bubble == current && (inLock || strings.Contains(g.Text, stacktrace.ClientLibrary+"v9.(*channel)"))
 	})
 }
 

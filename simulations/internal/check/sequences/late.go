@@ -26,10 +26,10 @@ func writes(cmd redis.Cmder) bool { return sim.MayBeLate(cmd.Name()) }
 
 func isTransaction(cmds []redis.Cmder) bool { return cmds[len(cmds)-1].Name() == "exec" }
 
-// holdBack applies a fault that delays, and reports whether the request has failed to arrive. If Redis lacks the script of an
-// EVALSHA, the EVAL after it is late. A transaction is only lost, because its WATCH would end with its connection.
+// holdBack applies a fault that delays, and reports whether the request has failed to arrive. A transaction is only lost,
+// because its WATCH would end with its connection.
 func (r *run) holdBack(ctx context.Context, p *process, cmds []redis.Cmder, send clienthook.Send, callers *[32]uintptr) bool {
-	if !slices.ContainsFunc(cmds, writes) || lacksScript(cmds, send) {
+	if !slices.ContainsFunc(cmds, writes) || sim.LacksScript(ctx, cmds, send) {
 		return false
 	}
 	r.mu.Lock()
@@ -83,15 +83,6 @@ func withClockNote(text string, inserted time.Duration) string {
 	return i18n.Sprintf("%s. The timeline adds %s for the client's timeout, but the lock's clock did not advance during that wait. "+
 		"If the lock uses the time, for example in its owner token, this run may only be possible when the client gives up at once, "+
 		"as it does on a broken connection", text, trace.Seconds(inserted))
-}
-
-func lacksScript(cmds []redis.Cmder, send clienthook.Send) bool {
-	if len(cmds) > 1 || cmds[0].Name() != "evalsha" || len(cmds[0].Args()) < 2 {
-		return false
-	}
-	ctx := context.Background()
-	exists := redis.NewBoolSliceCmd(ctx, "script", "exists", cmds[0].Args()[1])
-	return send(ctx, []redis.Cmder{exists}) == nil && !exists.Val()[0]
 }
 
 // delayRenewal lets time pass until the watchdog of an object has sent a request, which is held back.

@@ -12,9 +12,9 @@ import (
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/bubble"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -171,9 +171,9 @@ func (o *lockObject) unlock(ctx context.Context) error {
 	o.unlocks++
 	switch {
 	case o.acquisitions == 0:
-		return frames.UnlockUnacquired(ctx, o.locker)
+		return stacktrace.UnlockUnacquired(ctx, o.locker)
 	case o.unlocks > o.acquisitions:
-		return frames.UnlockAgain(ctx, o.locker)
+		return stacktrace.UnlockAgain(ctx, o.locker)
 	}
 	return o.locker.Unlock(ctx)
 }

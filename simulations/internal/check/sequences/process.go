@@ -11,7 +11,6 @@ import (
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/simulator/sim"
-	"redislocklab/simulations/internal/simulator/sticky"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -39,7 +38,7 @@ func (r *run) start(p *process) {
 	if r.subject.As != nil {
 		p.subject = r.subject.As(int(p.name[0] - 'A'))
 	}
-	p.client.AddHook(new(sticky.Tracker).Hook(func(ctx context.Context, conn sticky.Conn, cmds []redis.Cmder, send clienthook.Send) error {
+	p.client.AddHook(new(clienthook.Tracker).Hook(func(ctx context.Context, conn clienthook.Conn, cmds []redis.Cmder, send clienthook.Send) error {
 		return r.roundTrip(ctx, p, conn, cmds, send)
 	}))
 }
@@ -68,7 +67,7 @@ func (e errorReply) Error() string { return string(e) }
 func (errorReply) RedisError()     {}
 
 // roundTrip takes commands to the server and back, and records them.
-func (r *run) roundTrip(ctx context.Context, p *process, conn sticky.Conn, cmds []redis.Cmder, send clienthook.Send) error {
+func (r *run) roundTrip(ctx context.Context, p *process, conn clienthook.Conn, cmds []redis.Cmder, send clienthook.Send) error {
 	callers := new([32]uintptr)
 	runtime.Callers(4, callers[:])
 	time.Sleep(r.latency(ctx, p))

@@ -11,7 +11,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/model/token"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/bubble"
 	"redislocklab/simulations/internal/simulator/oracle"
@@ -170,7 +169,7 @@ func (r *run) describe(p *process, cmd redis.Cmder) trace.Command {
 	for i, arg := range cmd.Args()[1:] {
 		value := sim.ArgText(arg)
 		isKey := slices.ContainsFunc(r.names, func(n *lockName) bool { return strings.Contains(value, n.text) })
-		if i > 0 && !isKey && token.IsArgument(value) && r.log.tokens[value] == "" {
+		if i > 0 && !isKey && trace.MayBeToken(value) && r.log.tokens[value] == "" {
 			r.log.tokens[value] = p.name + "'s"
 		}
 		c.Args = append(c.Args, value)

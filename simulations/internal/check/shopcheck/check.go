@@ -71,7 +71,6 @@ import (
 	"redislocklab/simulations/internal/check/appcheck"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/faults"
-	"redislocklab/simulations/internal/model/meaning"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -163,7 +162,7 @@ func Report(r appcheck.Result, err error) verdict.Report {
 // withoutLockDetails keeps only the first key of each script, and omits the renewals that a paused watchdog does not
 // send and the expiry of a lock's additional keys, because the shop is not about the inside of a lock.
 func withoutLockDetails(tr trace.Trace) trace.Trace {
-	tr = meaning.WithoutLockDetails(tr)
+	tr = trace.WithoutLockDetails(tr)
 	const kept = 3 // the script, the number of keys, and the first key
 	for i := range tr {
 		if c := &tr[i].Command; strings.HasPrefix(c.Name, "eval") {

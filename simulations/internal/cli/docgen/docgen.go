@@ -1,8 +1,6 @@
 // Package docgen keeps the generated parts of the documents up to date: tables, timelines, code excerpts and
 // pictures that follow from a run or from the source code. Start with Generator, which finds the blocks
 // in a file; blocks.go lists their kinds.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package docgen
 
 import (
@@ -141,11 +139,6 @@ func (g *Generator) withNewBlocks(path, before string) (after string, err error)
 		err = fmt.Errorf("%s: a block that begins does not end", path)
 	}
 	return after, err
-}
-
-// Readme returns the README of a folder as Page does.
-func (g *Generator) Readme(folder, language string) (string, error) {
-	return g.Page(filepath.Join(folder, "README.md"), language)
 }
 
 // What a terminal and a browser show of a page differs where the text describes a picture, or links to another page:

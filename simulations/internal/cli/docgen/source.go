@@ -9,8 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"redislocklab/simulations/internal/support/declarations"
-	"redislocklab/simulations/internal/support/excerpt"
+	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/internal/ui/markdown"
 )
 
@@ -25,13 +24,13 @@ func (g *Generator) code(args []string) (string, error) {
 	if function == "" {
 		return markdown.Fence(strings.TrimPrefix(filepath.Ext(file), "."), strings.TrimRight(source, "\n")+"\n"), nil
 	}
-	code, err := declarations.Text(file, source, function)
+	code, err := sourcecode.DeclarationText(file, source, function)
 	return markdown.Fence("go", code+"\n"), err
 }
 
 // diff shows the changes of a function between two files or folders.
 func (g *Generator) diff(args []string) (string, error) {
-	diff, err := excerpt.DiffFunction(filepath.Join(g.Root, args[0]), filepath.Join(g.Root, args[1]), args[2], nil)
+	diff, err := sourcecode.DiffFunction(filepath.Join(g.Root, args[0]), filepath.Join(g.Root, args[1]), args[2], nil)
 	if err != nil {
 		return "", err
 	}

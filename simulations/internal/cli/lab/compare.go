@@ -12,8 +12,8 @@ import (
 	"redislocklab/simulations/internal/course/workshop"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/verdict"
-	"redislocklab/simulations/internal/support/excerpt"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/internal/ui/commands"
 	"redislocklab/simulations/internal/ui/markdown"
 )
@@ -172,7 +172,7 @@ func (c comparison) answerBlock(shown []piece) string {
 
 // countNew counts the lines of a declaration that the starter does not have.
 func (c comparison) countNew(p piece) int {
-	diff := excerpt.Diff(linesOf(c.starter, p.name), p.lines)
+	diff := sourcecode.Diff(linesOf(c.starter, p.name), p.lines)
 	return len(slices.DeleteFunc(diff, func(line string) bool { return line[0] != '+' }))
 }
 
@@ -189,7 +189,7 @@ func (c comparison) diff() (text string) {
 	for _, p := range slices.Concat(c.answer, c.yours) {
 		if !slices.Contains(seen, p.name) {
 			seen = append(seen, p.name)
-			text += strings.Join(excerpt.WithContext(excerpt.Diff(linesOf(c.yours, p.name), linesOf(c.answer, p.name)), 2), "")
+			text += strings.Join(sourcecode.WithContext(sourcecode.Diff(linesOf(c.yours, p.name), linesOf(c.answer, p.name)), 2), "")
 		}
 	}
 	return text

@@ -11,8 +11,7 @@ import (
 	"slices"
 
 	"redislocklab/simulations/internal/judge/userlock"
-	"redislocklab/simulations/internal/support/declarations"
-	"redislocklab/simulations/internal/support/excerpt"
+	"redislocklab/simulations/internal/support/sourcecode"
 )
 
 // piece is what make compare shows as a whole: a declaration, or a Lua script in a file of its own.
@@ -36,12 +35,12 @@ func ownPieces(files userlock.Files) (all []piece, err error) {
 		}
 		text := bytes.ReplaceAll(files[name], []byte("explain(err)"), []byte("err"))
 		if filepath.Ext(name) == ".lua" {
-			script, _ := excerpt.WithoutComments(name, text) // only Go code can be invalid
-			lines := append([]string{"-- " + name + "\n"}, excerpt.Lines(bytes.TrimSpace(script))...)
+			script, _ := sourcecode.WithoutComments(name, text) // only Go code can be invalid
+			lines := append([]string{"-- " + name + "\n"}, sourcecode.Lines(bytes.TrimSpace(script))...)
 			all = append(all, piece{name: name, file: name, line: 1, lines: lines})
 			continue
 		}
-		declared, err := declarations.Read(name, text, parser.ParseComments)
+		declared, err := sourcecode.ReadDeclarations(name, text, parser.ParseComments)
 		if err != nil {
 			return nil, err
 		}
@@ -56,7 +55,7 @@ func ownPieces(files userlock.Files) (all []piece, err error) {
 	return all, nil
 }
 
-func pieceOf(d declarations.Declaration) (piece, error) {
+func pieceOf(d sourcecode.Declaration) (piece, error) {
 	at := d.Positions.Position(d.Syntax.Pos())
 	p := piece{name: d.Name(), file: at.Filename, line: at.Line, entry: d.Kind == token.FUNC && token.IsExported(d.Name())}
 	for _, name := range d.Names {
@@ -67,7 +66,7 @@ func pieceOf(d declarations.Declaration) (piece, error) {
 		case *ast.Ident:
 			p.uses = append(p.uses, node.Name)
 		case *ast.Comment:
-			p.embeds = append(p.embeds, declarations.EmbedPatterns(node.Text)...)
+			p.embeds = append(p.embeds, sourcecode.EmbedPatterns(node.Text)...)
 		}
 	}
 	const clause = "package p\n\n"
@@ -75,8 +74,8 @@ func pieceOf(d declarations.Declaration) (piece, error) {
 	if err := format.Node(source, d.Positions, d.Syntax); err != nil {
 		return p, err
 	}
-	code, err := excerpt.WithoutComments(p.file, source.Bytes())
-	p.lines = slices.DeleteFunc(excerpt.Lines(bytes.TrimPrefix(code, []byte(clause))), func(line string) bool { return line == "\n" })
+	code, err := sourcecode.WithoutComments(p.file, source.Bytes())
+	p.lines = slices.DeleteFunc(sourcecode.Lines(bytes.TrimPrefix(code, []byte(clause))), func(line string) bool { return line == "\n" })
 	return p, err
 }
 
@@ -97,7 +96,7 @@ func reachedFrom(all []piece, entries ...string) (reached []piece) {
 		for _, name := range reached[i].uses {
 			take(func(p piece) bool { return !token.IsExported(name) && slices.Contains(p.defines, name) })
 		}
-		take(func(p piece) bool { return p.name == p.file && declarations.Matches(reached[i].embeds, p.file) })
+		take(func(p piece) bool { return p.name == p.file && sourcecode.IsEmbedded(reached[i].embeds, p.file) })
 	}
 	return reached
 }

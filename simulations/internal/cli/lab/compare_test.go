@@ -7,7 +7,7 @@ import (
 
 	"redislocklab/simulations/internal/course/workshop"
 	"redislocklab/simulations/internal/judge/userlock"
-	"redislocklab/simulations/internal/support/declarations"
+	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/internal/ui/markdown"
 )
 
@@ -87,7 +87,7 @@ func TestEveryFormOfADirectiveReachesItsScript(t *testing.T) {
 		"// Write //go:embed lock.lua here": false,
 	} {
 		code := "package p\n\n" + directive + "\nvar source string\n\nfunc Lock() { run(source) }\nfunc unused() {}\n"
-		require.Equal(t, embeds, declarations.Matches(declarations.EmbedPatterns(code), "lock.lua"), directive)
+		require.Equal(t, embeds, sourcecode.IsEmbedded(sourcecode.EmbedPatterns(code), "lock.lua"), directive)
 
 		all, err := ownPieces(userlock.Files{"lock.go": []byte(code), "lock.lua": []byte("return 1")})
 		require.NoError(t, err)

@@ -8,9 +8,8 @@ import (
 	"strings"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/internal/support/declarations"
-	"redislocklab/simulations/internal/support/excerpt"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/internal/ui/commands"
 	"redislocklab/simulations/internal/ui/markdown"
 	"redislocklab/simulations/locks"
@@ -115,7 +114,7 @@ func (l *Lab) printChange(before, folder string, c change) error {
 		}
 	}
 	heading := "+++ " + filepath.Join(folder, c.file) + ":" + c.function + "\n"
-	return l.print(markdown.Diff(heading + strings.Join(excerpt.Diff(earlier, now), "")))
+	return l.print(markdown.Diff(heading + strings.Join(sourcecode.Diff(earlier, now), "")))
 }
 
 // code returns the lines of c's function in the folder of a stage.
@@ -125,17 +124,17 @@ func (c change) code(folder string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := declarations.Text(file, strings.ReplaceAll(string(source), "\r\n", "\n"), c.function)
+	text, err := sourcecode.DeclarationText(file, strings.ReplaceAll(string(source), "\r\n", "\n"), c.function)
 	if err != nil {
 		return nil, err
 	}
-	code, _ := excerpt.Select(excerpt.Lines([]byte(text)), c.lines) // a new statement is missing in the stage before
+	code, _ := sourcecode.Select(sourcecode.Lines([]byte(text)), c.lines) // a new statement is missing in the stage before
 	return code, nil
 }
 
 // printFileChange prints the changes of a file, unless only its package name differs.
 func (l *Lab) printFileChange(before, folder, name string) error {
-	diff, err := excerpt.DiffFiles(l.Root, filepath.Join(before, name), filepath.Join(folder, name))
+	diff, err := sourcecode.DiffFiles(l.Root, filepath.Join(before, name), filepath.Join(folder, name))
 	if err != nil || !changesCode(diff) {
 		return err
 	}

@@ -21,8 +21,8 @@ import (
 	"redislocklab/simulations/internal/course/workshop"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/verdict"
-	"redislocklab/simulations/internal/support/excerpt"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
@@ -229,14 +229,14 @@ func TestStartersMatchPreviousStage(t *testing.T) {
 		require.NoError(t, err)
 		starter, err := e.Starter(root)
 		require.NoError(t, err)
-		before, noStage := excerpt.WithoutComments("lock.go", stage)
-		after, noStarter := excerpt.WithoutComments("lock.go", starter["lock.go"])
+		before, noStage := sourcecode.WithoutComments("lock.go", stage)
+		after, noStarter := sourcecode.WithoutComments("lock.go", starter["lock.go"])
 		require.NoError(t, errors.Join(noStage, noStarter))
 		before = bytes.ReplaceAll(before, []byte("explain(err)"), []byte("err"))
 		if e.Number == 4 {
 			after = regexp.MustCompile(`(?s)func \(l \*Lock\) Lock\(.*?\n}\n`).ReplaceAll(after, nil)
 		}
-		for _, line := range excerpt.Diff(excerpt.Lines(before), excerpt.Lines(after)) {
+		for _, line := range sourcecode.Diff(sourcecode.Lines(before), sourcecode.Lines(after)) {
 			require.Regexp(t, `^  |^..(package .*)?\n$|^(`+differs+`)`, line, "exercise %d", e.Number)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/support/printable"
 	"redislocklab/simulations/internal/ui/commands"
 	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/internal/ui/markdown"
@@ -81,8 +81,8 @@ func reasonFits(c userlock.Conclusion) bool {
 func longReason(reason string) string {
 	rest, endsWithCode := strings.CutSuffix(reason, "`")
 	if start := strings.LastIndex(rest, "`"); endsWithCode && start >= 0 {
-		before, command := inlinecode.Protect(rest[:start]), rest[start+1:]
-		return inlinecode.Restore(markdown.Wrap(i18n.Capitalize(before))) + "\n  " + command + "\n"
+		before, command := printable.Protect(rest[:start]), rest[start+1:]
+		return printable.Restore(markdown.Wrap(i18n.Capitalize(before))) + "\n  " + command + "\n"
 	}
 	return markdown.Wrap(i18n.Sprintf("%s.", i18n.Capitalize(reason)))
 }

@@ -2,8 +2,6 @@
 // exercises, and prints the results. Start with lab.go, which maps each command to its function. program.go is the
 // program of package locklab.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # The course
 //
 // make next shows a lesson up to its question, then checks the exercise, and then shows the rest of the lesson. It leaves out

@@ -18,7 +18,6 @@ import (
 	"redislocklab/simulations/internal/support/powershell"
 	"redislocklab/simulations/internal/ui/commands"
 	"redislocklab/simulations/internal/ui/drawing"
-	"redislocklab/simulations/internal/ui/makeargs"
 	"redislocklab/simulations/internal/ui/markdown"
 )
 
@@ -26,7 +25,7 @@ import (
 // because the controlled clock of testing/synctest needs a *testing.T.
 func Main(args []string) {
 	userlock.Main()
-	call, fromMake := makeargs.Read(args)
+	call, fromMake := commands.ReadMakeCall(args)
 	if fromMake {
 		args = argumentsFromMake(call)
 	}
@@ -52,7 +51,7 @@ func Main(args []string) {
 
 // argumentsFromMake returns the arguments of the command that make asks for. It ends the program after an
 // error, and if make only needs the variables.
-func argumentsFromMake(call makeargs.Call) []string {
+func argumentsFromMake(call commands.MakeCall) []string {
 	call.Typed = applySettings(call.Typed, os.Stderr)
 	args, note, err := call.Arguments()
 	if err != nil {
@@ -62,7 +61,7 @@ func argumentsFromMake(call makeargs.Call) []string {
 	for line := range strings.Lines(note) {
 		fmt.Fprint(os.Stderr, drawing.Fill(markdown.Width, line))
 	}
-	if code := makeargs.ForShell(args); code != "" {
+	if code := commands.ForShell(args); code != "" {
 		fmt.Println(code)
 		os.Exit(0)
 	}

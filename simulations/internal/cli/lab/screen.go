@@ -13,7 +13,6 @@ import (
 	"redislocklab/simulations/internal/judge/gobuild"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/commands"
-	"redislocklab/simulations/internal/ui/console"
 	"redislocklab/simulations/internal/ui/drawing"
 	"redislocklab/simulations/internal/ui/markdown"
 	"redislocklab/simulations/internal/ui/terminal"
@@ -62,7 +61,7 @@ func (c progressCleaner) Write(text []byte) (int, error) {
 }
 
 // acceptsEscapeCodes reports whether out is a terminal that can move its cursor and erase text.
-func acceptsEscapeCodes(out io.Writer) bool { return isTerminal(out) && console.AcceptsEscapeCodes() }
+func acceptsEscapeCodes(out io.Writer) bool { return isTerminal(out) && terminal.AcceptsEscapeCodes() }
 
 const (
 	clearLine = "\r\x1b[K"

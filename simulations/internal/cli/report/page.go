@@ -4,8 +4,6 @@
 // page.html.tmpl has its structure, state.js finds the run that the URL names, and page.js shows it. narrate.go
 // writes the status line's sentences. The files whose names begin with "shop" add the runs of the ticket shop.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // In the source code, a frame marks the line that sent the latest command, or that caused the violation. "In between" lists what
 // happened between two commands of one process. .github/workflows/site.yml can publish the page after every push.
 package report

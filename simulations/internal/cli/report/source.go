@@ -11,7 +11,6 @@ import (
 	"sync"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/support/declarations"
 	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/internal/ui/picture"
 )
@@ -170,14 +169,14 @@ func withoutDistant(lines []Line) (near []Line) {
 
 // declaration is a declaration at the top level of a Go file, with its lines as the page shows them.
 type declaration struct {
-	declarations.Declaration
+	sourcecode.Declaration
 	shown Function
 }
 
 // readDeclarations returns the declarations of a file; nil if it cannot be read or parsed.
 func readDeclarations(path string) (all []declaration) {
 	text, _ := os.ReadFile(path) // an empty text cannot be parsed
-	declared, _ := declarations.Read(path, text, 0)
+	declared, _ := sourcecode.ReadDeclarations(path, text, 0)
 	lines := strings.Split(strings.ReplaceAll(string(text), "\r\n", "\n"), "\n")
 	for _, parsed := range declared {
 		d := declaration{parsed, Function{File: filepath.Base(path)}}

@@ -12,7 +12,7 @@ import (
 
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/support/atomicfile"
-	"redislocklab/simulations/internal/support/declarations"
+	"redislocklab/simulations/internal/support/sourcecode"
 )
 
 // ErrChanged is the error of Carry if the next exercise is neither its starter nor this copy.
@@ -135,7 +135,7 @@ func (e Exercise) withEmbedded(root string, files userlock.Files) (userlock.File
 		return err
 	}
 	for _, text := range files {
-		for _, pattern := range declarations.EmbedPatterns(string(text)) {
+		for _, pattern := range sourcecode.EmbedPatterns(string(text)) {
 			names, _ := fs.Glob(folder, pattern) // the compiler has checked it
 			for _, name := range names {
 				if err := fs.WalkDir(folder, name, add); err != nil {

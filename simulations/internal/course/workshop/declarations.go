@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/judge/userlock"
-	"redislocklab/simulations/internal/support/declarations"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/sourcecode"
 )
 
 // source is the parsed package of an exercise.
@@ -58,7 +58,7 @@ func (d declaredName) line() string { return fmt.Sprintf("%s:%d", d.at.Filename,
 // uniqueNames returns the names that must be unique in the package.
 func (s source) uniqueNames() (all []declaredName) {
 	for _, file := range s.files {
-		for _, d := range declarations.Of(s.positions, file) {
+		for _, d := range sourcecode.DeclarationsOf(s.positions, file) {
 			for _, identifier := range d.Names {
 				name := strings.TrimPrefix(d.Receiver+"."+identifier.Name, ".")
 				if identifier.Name != "_" && name != "init" {

@@ -5,8 +5,6 @@
 //
 // Each exercise is a package that only its own test imports, so that the lab works while it does not compile.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # How a lock is checked
 //
 // The checks stop at the first failure, in this order:

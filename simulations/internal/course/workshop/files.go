@@ -15,7 +15,7 @@ import (
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/support/task"
+	"redislocklab/simulations/internal/support/sourcecode"
 )
 
 // path returns the path of a file in the exercise's folder.
@@ -106,7 +106,7 @@ func (e Exercise) Task(root string) (string, error) {
 		return "", err
 	}
 	text := ""
-	for _, block := range task.Parse(starter) {
+	for _, block := range sourcecode.ParseTask(starter) {
 		if block.Rules == nil {
 			text += i18n.Lookup(block.Paragraph) + "\n"
 		}

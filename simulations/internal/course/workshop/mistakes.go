@@ -16,8 +16,8 @@ import (
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/verdict"
-	"redislocklab/simulations/internal/support/declarations"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/sourcecode"
 )
 
 var (
@@ -149,7 +149,7 @@ func luaIn(name string, text []byte) (lua string) {
 func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
 	var missing, all []string
 	for name, text := range files {
-		declared, _ := declarations.Read(name, text, 0) // a script has none
+		declared, _ := sourcecode.ReadDeclarations(name, text, 0) // a script has none
 		for _, d := range declared {
 			function, ok := d.Syntax.(*ast.FuncDecl)
 			if !ok {
@@ -234,7 +234,7 @@ func (e Exercise) ships(root, name string, script []byte) bool {
 // embeds reports whether a go:embed directive includes the file.
 func embeds(files userlock.Files, name string) bool {
 	for _, text := range files {
-		if declarations.Matches(declarations.EmbedPatterns(string(text)), name) {
+		if sourcecode.IsEmbedded(sourcecode.EmbedPatterns(string(text)), name) {
 			return true
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // databases keeps the databases of a program apart. A run has only one: the judge reads no other, and on the user's
@@ -30,7 +32,7 @@ func (c *connection) selectDatabase(args []string) any {
 		return errors.New("ERR DB index is out of range")
 	}
 	c.database = number
-	return status("OK")
+	return resp.Status("OK")
 }
 
 // separate returns a command for this database as the server gets it.

@@ -10,6 +10,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // execute sends a request through the hooks of the simulated client, which may lose it, or end this goroutine. A lost
@@ -25,7 +26,7 @@ func execute(ctx context.Context, server *upstream, r *request) reply {
 	if r.queued {
 		return reply{values: []any{queue(server, r)}}
 	}
-	x := &exchange{server: server, request: r, replies: map[redis.Cmder]encoded{}}
+	x := &exchange{server: server, request: r, replies: map[redis.Cmder]resp.Encoded{}}
 	ctx = clienthook.ReportDisconnect(context.WithoutCancel(ctx)) // the program does not know the context of the call
 	err := x.run(context.WithValue(ctx, exchangeKey{}, x))
 	switch {
@@ -47,10 +48,10 @@ func execute(ctx context.Context, server *upstream, r *request) reply {
 func queue(server *upstream, r *request) any {
 	if l, err := server.linkOf(r.from); err == nil {
 		if reply, err := l.queue(r.commands); err == nil {
-			return reply.text
+			return reply.Text
 		}
 	}
-	return status("QUEUED")
+	return resp.Status("QUEUED")
 }
 
 // exchange is a request on its way through the hooks.
@@ -58,7 +59,7 @@ type exchange struct {
 	*request
 	server  *upstream
 	cmds    []redis.Cmder // as the hooks see the request
-	replies map[redis.Cmder]encoded
+	replies map[redis.Cmder]resp.Encoded
 }
 
 // exchangeKey is that of the exchange in the context of its commands.
@@ -103,8 +104,8 @@ func sendOverLink(ctx context.Context, cmds []redis.Cmder, send clienthook.Send)
 		if err != nil {
 			return clienthook.Fail(cmds, err)
 		}
-		x.replies[cmd] = reply.text
-		store(cmd.(*redis.Cmd), reply.value)
+		x.replies[cmd] = reply.Text
+		store(cmd.(*redis.Cmd), reply.Value)
 		first = cmp.Or(first, cmd.Err())
 	}
 	return first
@@ -116,9 +117,9 @@ func (x *exchange) exec(l *link) error {
 	if err != nil {
 		return clienthook.Fail(x.cmds, err)
 	}
-	x.replies[x.cmds[len(x.cmds)-1]] = reply.text
-	switch values := reply.value.(type) {
-	case serverError:
+	x.replies[x.cmds[len(x.cmds)-1]] = reply.Text
+	switch values := reply.Value.(type) {
+	case resp.Error:
 		return clienthook.Fail(x.cmds, values)
 	case []any:
 		for i, value := range values[:min(len(values), len(x.commands))] {
@@ -138,7 +139,7 @@ func (x *exchange) replyTo(cmd redis.Cmder, first error) any {
 	case sent:
 		return text
 	case cmd.Name() == "evalsha" && !refusesWrite(first): // a real server does not get it before the run has seen the text of the script
-		return serverError("NOSCRIPT No matching script. Please use EVAL.")
+		return resp.Error("NOSCRIPT No matching script. Please use EVAL.")
 	default:
 		return cmp.Or(err, first, error(redis.ErrClosed))
 	}

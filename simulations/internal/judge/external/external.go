@@ -6,13 +6,11 @@
 //   - program.go starts and ends the processes, and watch.go limits their time.
 //   - holder.go makes the calls, and simulation.go and real_time.go wait for their results.
 //   - refuse.go refuses programs that cannot be judged.
-//   - server.go answers the connections of a program, with own_commands.go, databases.go, subscribe.go and protocol.go.
+//   - server.go answers the connections of a program, with own_commands.go, databases.go, subscribe.go and request.go.
 //   - execute.go makes the commands steps of a run, unless guard.go rejects them.
 //   - upstream.go gives each connection a link (link.go) to the server.
 //   - between_runs.go keeps the locks and scripts that outlive a run, and isolation.go keeps runs independent.
 //   - own_clock.go notices timestamps, replaces them, and finds out whether they matter.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 //
 // # Adapters
 //
@@ -137,7 +135,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/simulator/bubble"
-	"redislocklab/simulations/internal/simulator/frames"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/locks"
 )
 
@@ -208,7 +206,7 @@ func (p *Program) subjectOf(number int) locks.Subject {
 		if !bubble.AtEnd(func() { p.release(number, h.process) }) { // a sample
 			return p.findOffers(client).locker(h)
 		}
-		frames.AwaitProgram(func() { h.process = p.acquireFor(number, name) })
+		stacktrace.AwaitProgram(func() { h.process = p.acquireFor(number, name) })
 		h.execute = (&simulation{server: newUpstream(client, name), process: h.process}).execute
 		if p.clock.use().harmless {
 			h.process.shifted.set(reproducible)

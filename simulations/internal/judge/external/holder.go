@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"redislocklab/simulations/internal/simulator/frames"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -85,7 +85,7 @@ func (h *holder) ask(ctx context.Context, text string) (yes bool, err error) {
 }
 
 func (h *holder) call(ctx context.Context, text string) (result string, err error) {
-	frames.AwaitProgram(func() { result = h.execute(ctx, text) })
+	stacktrace.AwaitProgram(func() { result = h.execute(ctx, text) })
 	if message, failed := strings.CutPrefix(result, "error"); failed {
 		return "", errors.New(strings.Join(strings.Fields(message), " ")) // in one line
 	}

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // link is the connection to the server that belongs to one connection of the program, during one run. It has one command
@@ -22,7 +24,7 @@ type link struct {
 	program net.Conn      // which gets the messages of subscriptions
 	timeout time.Duration // for a reply that Redis does not block; not positive: none
 
-	replies chan serverReply
+	replies chan resp.Reply
 	broken  chan struct{} // closed when the last reply has been read
 	err     error         // why it is broken
 	closed  atomic.Bool   // by the lab
@@ -43,7 +45,7 @@ type link struct {
 func (l *link) read() {
 	defer close(l.broken)
 	for in := bufio.NewReader(l.net); ; {
-		reply, err := readReply(in)
+		reply, err := resp.ReadReply(in)
 		if err != nil {
 			l.err = err
 			if l.subscribes.Load() && !l.closed.Load() {
@@ -82,23 +84,23 @@ var blocking = strings.Fields("blpop brpop blmove blmpop brpoplpush bzpopmin bzp
 func blocks(command []string) bool { return slices.Contains(blocking, strings.ToLower(command[0])) }
 
 // send returns the reply to a command. An error means that there is none.
-func (l *link) send(command ...string) (serverReply, error) {
-	if _, err := l.net.Write(encode(command)); err != nil {
+func (l *link) send(command ...string) (resp.Reply, error) {
+	if _, err := l.net.Write(resp.Encode(command)); err != nil {
 		l.close()
-		return serverReply{}, err
+		return resp.Reply{}, err
 	}
 	reply, err := l.receive(blocks(command))
-	if l.version == 3 && string(reply.text) == "*-1\r\n" { // only miniredis sends this, and clients take it for an empty list
-		reply.text = encoded("_\r\n")
+	if l.version == 3 && string(reply.Text) == "*-1\r\n" { // only miniredis sends this, and clients take it for an empty list
+		reply.Text = resp.Encoded("_\r\n")
 	}
-	if name := strings.ToLower(command[0]); l.queued == 0 && reply.value == "OK" && (name == "watch" || name == "unwatch") {
+	if name := strings.ToLower(command[0]); l.queued == 0 && reply.Value == "OK" && (name == "watch" || name == "unwatch") {
 		l.watching = name == "watch"
 		l.lostWatch = l.lostWatch && l.watching
 	}
 	return reply, err
 }
 
-func (l *link) receive(mayBlock bool) (serverReply, error) {
+func (l *link) receive(mayBlock bool) (resp.Reply, error) {
 	var late <-chan time.Time
 	if l.timeout > 0 && !mayBlock {
 		late = time.After(l.timeout)
@@ -110,17 +112,17 @@ func (l *link) receive(mayBlock bool) (serverReply, error) {
 		if len(l.replies) > 0 {
 			return <-l.replies, nil
 		}
-		return serverReply{}, l.err
+		return resp.Reply{}, l.err
 	case <-late:
 		l.close()
-		return serverReply{}, os.ErrDeadlineExceeded
+		return resp.Reply{}, os.ErrDeadlineExceeded
 	}
 }
 
 // require sends a command of the lab, which must succeed.
 func (l *link) require(command ...string) error {
 	reply, err := l.send(command...)
-	if refusal, refused := reply.value.(serverError); refused {
+	if refusal, refused := reply.Value.(resp.Error); refused {
 		return fmt.Errorf("the server refuses %s: %s", command[0], string(refusal))
 	}
 	return err
@@ -147,7 +149,7 @@ func (l *link) catchUp(from origin) (err error) {
 func (l *link) endTransaction() { l.queued, l.watching, l.lostWatch = 0, false, false }
 
 // queue sends MULTI and the commands, unless the server has them already. It returns the last reply.
-func (l *link) queue(commands [][]string) (reply serverReply, err error) {
+func (l *link) queue(commands [][]string) (reply resp.Reply, err error) {
 	for _, command := range slices.Concat([][]string{{"MULTI"}}, commands)[l.queued:] {
 		l.queued++
 		reply, err = l.send(command...)
@@ -159,12 +161,12 @@ func (l *link) queue(commands [][]string) (reply serverReply, err error) {
 }
 
 // exec executes a transaction.
-func (l *link) exec(commands [][]string) (serverReply, error) {
+func (l *link) exec(commands [][]string) (resp.Reply, error) {
 	if l.lostWatch {
-		return serverReply{}, errors.New("the connection broke after WATCH")
+		return resp.Reply{}, errors.New("the connection broke after WATCH")
 	}
 	if _, err := l.queue(commands); err != nil {
-		return serverReply{}, err
+		return resp.Reply{}, err
 	}
 	defer l.endTransaction()
 	return l.send("EXEC")

@@ -15,6 +15,7 @@ import (
 
 	"redislocklab/simulations/internal/judge/parent"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/resp"
 	"redislocklab/simulations/locks"
 )
 
@@ -187,7 +188,7 @@ func (s *shiftedClock) toProgram(replies []any) {
 	defer s.mu.Unlock()
 	bulkString := func(text string) []byte { return fmt.Appendf(nil, "$%d\r\n%s\r\n", len(text), text) }
 	for i, reply := range replies {
-		if text, fromServer := reply.(encoded); fromServer {
+		if text, fromServer := reply.(resp.Encoded); fromServer {
 			for replaced, original := range s.originals {
 				text = bytes.ReplaceAll(text, bulkString(replaced), bulkString(original))
 			}

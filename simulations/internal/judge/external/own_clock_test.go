@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/support/resp"
 )
 
 func TestTimestampsShowTheOwnClock(t *testing.T) {
@@ -33,7 +35,7 @@ func TestTimestampsShowTheOwnClock(t *testing.T) {
 
 func TestProcessReadsItsOwnTimestampsAsItSentThem(t *testing.T) {
 	now := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
-	bulkString := func(text string) any { return encoded(fmt.Sprintf("$%d\r\n%s\r\n", len(text), text)) }
+	bulkString := func(text string) any { return resp.Encoded(fmt.Sprintf("$%d\r\n%s\r\n", len(text), text)) }
 	for sent, want := range map[string][2]string{ // a week ago, and in the simulation
 		"1772366400":                 {"1771761600", "1000000000"},
 		"a:1772366400123:b":          {"a:1771761600123:b", "a:1000000000000:b"},

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // The lists through which a program gets its calls and returns their results.
@@ -57,7 +58,7 @@ func (c *connection) handle(name string, args []string, following [][]string) an
 		}
 		return int64(1)
 	}
-	return status("OK")
+	return resp.Status("OK")
 }
 
 func (c *connection) hello(args []string) any {
@@ -101,7 +102,7 @@ func (c *connection) client(args []string) any {
 	case "CACHING", "KILL", "LIST", "PAUSE", "REPLY", "UNBLOCK":
 		return c.process.reject("CLIENT " + subcommand)
 	}
-	return status("OK")
+	return resp.Status("OK")
 }
 
 func (c *connection) ping(args []string) any {
@@ -115,7 +116,7 @@ func (c *connection) ping(args []string) any {
 	case len(args) == 1:
 		return args[0]
 	}
-	return status("PONG")
+	return resp.Status("PONG")
 }
 
 // outage follows a lost request, and lasts until the next request or call. The lab answers PING itself,
@@ -178,7 +179,7 @@ func (c *connection) nextCall(timeout string, following [][]string) any {
 	case <-closed:
 	case <-c.process.killed:
 	}
-	return noList{}
+	return resp.NoList{}
 }
 
 // transaction is what a connection has sent after MULTI. The server gets each command at once, because it may refuse to
@@ -190,13 +191,13 @@ type transaction struct {
 
 // answerInTransaction answers MULTI, EXEC and DISCARD, and the commands between them.
 func (c *connection) answerInTransaction(name string, command []string) {
-	answer := func(value any) { write(c.out, value, c.version) }
+	answer := func(value any) { resp.Write(c.out, value, c.version) }
 	end := func() { c.multi, c.transactions = nil, c.transactions+1 }
 	answeredOnlyByLab := isOwn(command) && name != "ping" && name != "info"
 	switch {
 	case c.multi == nil && name == "multi":
 		c.multi = new(transaction)
-		answer(status("OK"))
+		answer(resp.Status("OK"))
 	case c.multi == nil:
 		answer(errors.New("ERR " + strings.ToUpper(name) + " without MULTI"))
 	case name == "multi":
@@ -205,10 +206,10 @@ func (c *connection) answerInTransaction(name string, command []string) {
 		answer(errors.New("ERR WATCH inside MULTI is not allowed"))
 	case name == "discard":
 		end()
-		answer(status("OK"))
+		answer(resp.Status("OK"))
 	case name == "exec" && c.multi.failed:
 		end()
-		answer(serverError("EXECABORT Transaction discarded because of previous errors."))
+		answer(resp.Error("EXECABORT Transaction discarded because of previous errors."))
 	case name == "exec":
 		c.forward(&request{commands: c.multi.commands, transaction: true})
 		end()

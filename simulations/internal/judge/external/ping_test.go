@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/support/resp"
 	"redislocklab/simulations/locks"
 )
 
@@ -17,7 +18,7 @@ func losingProcess(t *testing.T) (p *process, connect func() *redis.Client) {
 		if r.commands[0][0] == "del" {
 			return reply{err: "ERR i/o timeout"}
 		}
-		return reply{values: []any{serverError("READONLY")}}
+		return reply{values: []any{resp.Error("READONLY")}}
 	})
 }
 

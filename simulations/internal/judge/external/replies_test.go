@@ -14,6 +14,7 @@ import (
 
 	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/support/resp"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
@@ -103,14 +104,14 @@ func dial(t *testing.T, address string) *rawClient {
 }
 
 func (c *rawClient) send(command ...string) {
-	_, err := c.Write(encode(command))
+	_, err := c.Write(resp.Encode(command))
 	require.NoError(c.t, err)
 }
 
 func (c *rawClient) read() string {
-	reply, err := readReply(c.in)
+	reply, err := resp.ReadReply(c.in)
 	require.NoError(c.t, err)
-	return string(reply.text)
+	return string(reply.Text)
 }
 
 func (c *rawClient) ask(command ...string) string {

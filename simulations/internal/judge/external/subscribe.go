@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // Subscriptions exist only in real time. As for a lock in Go, they are no steps of the run.
@@ -65,7 +66,7 @@ func (c *connection) changeSubscriptions(name string, args []string) {
 		if p.inRun.Load() {
 			p.failWith(unscheduled(i18n.Sprintf("the program sends %s, which cannot be simulated", strings.ToUpper(name))))
 		}
-		write(c.out, errors.New(runIsOver.err), c.version)
+		resp.Write(c.out, errors.New(runIsOver.err), c.version)
 		return
 	}
 	if c.channels == nil {
@@ -107,30 +108,30 @@ func (c *connection) sendSubscription(name string, args []string) error {
 
 // subscribe sends a command that changes so many subscriptions, and waits for their confirmations. It returns the reply
 // if that is an error.
-func (l *link) subscribe(count int, command ...string) (refusal encoded, err error) {
+func (l *link) subscribe(count int, command ...string) (refusal resp.Encoded, err error) {
 	l.subscribes.Store(true)
 	l.unconfirmed.Store(int64(count))
 	reply, err := l.send(command...)
-	if _, refused := reply.value.(serverError); refused {
-		return reply.text, err
+	if _, refused := reply.Value.(resp.Error); refused {
+		return reply.Text, err
 	}
 	return nil, err
 }
 
 // passOn sends a message or a confirmation to the program, in the order of the server. It returns false for what ends
 // the wait of a command: the last confirmation, or any other reply.
-func (l *link) passOn(reply serverReply) (done bool) {
-	values, _ := reply.value.([]any)
+func (l *link) passOn(reply resp.Reply) (done bool) {
+	values, _ := reply.Value.([]any)
 	if len(values) < 3 {
 		return false
 	}
 	switch kind, _ := values[0].(string); {
 	case kind == "message" || kind == "pmessage" || kind == "smessage":
-		_, _ = l.program.Write(reply.text)
+		_, _ = l.program.Write(reply.Text)
 		return true
 	case isSubscription(kind):
 		if !l.quiet.Load() {
-			_, _ = l.program.Write(reply.text)
+			_, _ = l.program.Write(reply.Text)
 		}
 		return l.unconfirmed.Add(-1) > 0
 	}

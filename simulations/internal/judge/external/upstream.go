@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // upstream is the server of one run, as one process of the program reaches it. The client of the simulated process opens
@@ -64,7 +65,7 @@ type dialled struct{}
 func (u *upstream) open(c *connection) (*link, error) {
 	options := u.client.Options()
 	l := &link{program: c.net, timeout: options.ReadTimeout, version: options.Protocol,
-		replies: make(chan serverReply, 1), broken: make(chan struct{})}
+		replies: make(chan resp.Reply, 1), broken: make(chan struct{})}
 	ctx := context.WithValue(context.Background(), dialled{}, &l.net)
 	owner := u.client.Subscribe(ctx)
 	l.owner = owner

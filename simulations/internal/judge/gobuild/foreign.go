@@ -14,8 +14,6 @@
 //
 // The rebuilt packages call package standin.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # What the processes share
 //
 // Each process has a copy of the lock's package, and of the packages that only it imports. The processes have the same host name,

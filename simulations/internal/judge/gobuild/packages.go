@@ -21,7 +21,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/support/printable"
 )
 
 // judgePackage judges the lock. The lab and the lock share the packages that it imports.
@@ -106,7 +106,7 @@ func (env *buildEnv) packages(ctx context.Context, judge *judgePackages, number 
 	if err != nil {
 		return nil, err
 	}
-	p := &packages{judgePackages: judge, number: number, manual: inlinecode.Path(env.Relative(filepath.Join(env.Root, manual)))}
+	p := &packages{judgePackages: judge, number: number, manual: printable.ProtectPath(env.Relative(filepath.Join(env.Root, manual)))}
 	list = slices.DeleteFunc(list, func(next *listedPackage) bool {
 		ofJudge := judge.all[next.ImportPath] != nil && !env.isLock(next)
 		return next.Standard || ofJudge

@@ -1,8 +1,6 @@
 // Package standin replaces some functions that a lock calls while it is judged. A client of its own would
 // leave the simulation, and os.Exit would not say where it was called. time.go makes timestamps differ and
 // random delays repeat, and watch.go ends a process that makes no progress.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package standin
 
 import (
@@ -17,11 +15,6 @@ import (
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/bubble"
 )
-
-// Refused started the line with which a process ended if it could not judge a lock.
-//
-// Deprecated: no process prints it.
-const Refused = "judge: the lock cannot be judged: "
 
 // Dial replaces a function that creates a client, such as redis.NewClient. The replacement ends the process
 // and reports the line of the lock and the address.

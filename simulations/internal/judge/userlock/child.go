@@ -16,7 +16,7 @@ import (
 	"redislocklab/simulations/internal/judge/parent"
 	"redislocklab/simulations/internal/judge/standin"
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/lacks"
+	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/locks"
@@ -174,7 +174,7 @@ func (s *session) run() {
 	if !s.begin() {
 		return
 	}
-	lacks.Observe(s.kind.reactToLack)
+	embedded.ObserveLacks(s.kind.reactToLack)
 	switch {
 	case s.Play != "":
 		s.results.Game = new(s.playGame())

@@ -10,8 +10,6 @@
 // clarify.go corrects findings that would hide their cause, and scripts.go notices a script that is never sent.
 // handler_steps.go judges an exercise of the ticket shop instead. The comment of Lock.Run lists what is tried more than once.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # What the judge checks
 //
 // simulations/docs/judge-your-lock.md introduces the judge. It runs the races of the course, and tries every interleaving

@@ -12,11 +12,10 @@ import (
 
 	"redislocklab/simulations/internal/judge/gobuild"
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/support/inlinecode"
 	"redislocklab/simulations/internal/support/powershell"
+	"redislocklab/simulations/internal/support/printable"
 	"redislocklab/simulations/internal/ui/commands"
 )
 
@@ -67,7 +66,7 @@ func (l Lock) withNextStep(reason, adapter string, source gobuild.Lock) string {
 		command = strings.Replace(commands.Make("judge", argument(filepath.ToSlash)), "make", "make -C "+powershell.QuoteForUser(root), 1)
 	}
 	return i18n.Sprintf("%s; copy %s to %s, write the calls of your lock into it, and run `%s`",
-		reason, inlinecode.Path(source.Relative(filepath.Join(source.Root, adapter))), inlinecode.Path(source.Relative(target)), command)
+		reason, printable.ProtectPath(source.Relative(filepath.Join(source.Root, adapter))), printable.ProtectPath(source.Relative(target)), command)
 }
 
 // needOwnProcess are the causes for which a lock can be judged only as a program.
@@ -103,7 +102,7 @@ func (p *executable) explainPanic(dump string) exit {
 	inCall := calls("answer") && !calls("create")
 	inUse := g.CreatedBy.File != "" || inCall
 	stack := slices.DeleteFunc(slices.Clone(g.Frames), func(f stacktrace.Frame) bool {
-		return f.Function == "panic" || strings.HasPrefix(f.Function, "runtime.") || frames.IsGroup(f) || strings.HasSuffix(f.File, "_lab_runner.go")
+		return f.Function == "panic" || strings.HasPrefix(f.Function, "runtime.") || stacktrace.IsGroup(f) || strings.HasSuffix(f.File, "_lab_runner.go")
 	})
 	ofLock := slices.DeleteFunc(slices.Clone(stack), func(f stacktrace.Frame) bool {
 		return path.Base(f.File) == filepath.Base(p.named.Program)

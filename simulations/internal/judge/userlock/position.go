@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -26,7 +25,7 @@ type position struct {
 func (p *executable) findPositions(goroutines []stacktrace.Goroutine) (all []position) {
 	for _, g := range goroutines {
 		state, _, _ := strings.Cut(g.State, "(") // without "(durable)"
-		at := position{state: strings.TrimSpace(state), sends: strings.Contains(g.Text, "\n"+frames.ClientLibrary)}
+		at := position{state: strings.TrimSpace(state), sends: strings.Contains(g.Text, "\n"+stacktrace.ClientLibrary)}
 		at.bubble, _ = strconv.Atoi(g.Bubble)
 		if at.priority() > 0 && strings.Contains(g.Text, "/bubble/sync.(") {
 			at.state = "sync.Mutex"
@@ -93,7 +92,7 @@ func (at position) isBackground() bool {
 // outermost one, unless it is an Unlock that is stuck in a helper, or a function literal that only starts the watchdog.
 func (at position) stuckAt() stacktrace.Frame {
 	outer := at.calls[len(at.calls)-1]
-	isLiteral := strings.Contains(outer.Function, ".func") && frames.ShortName(outer.Function) != "Lock"
+	isLiteral := strings.Contains(outer.Function, ".func") && stacktrace.ShortName(outer.Function) != "Lock"
 	if len(at.calls) > 1 && (isLiteral || at.isIn("Unlock") && !at.sends) {
 		return at.calls[len(at.calls)-2]
 	}
@@ -127,5 +126,5 @@ func (p *executable) describe(f stacktrace.Frame) string {
 	if filepath.IsAbs(f.File) { // unless it was built with -trimpath
 		f.File = p.lock.Relative(f.File)
 	}
-	return i18n.Sprintf("%s:%d, in %s", f.File, f.Line, frames.ShortName(f.Function))
+	return i18n.Sprintf("%s:%d, in %s", f.File, f.Line, stacktrace.ShortName(f.Function))
 }

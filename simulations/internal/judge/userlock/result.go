@@ -182,10 +182,6 @@ type Finding struct {
 
 	// Story is Run as a timeline, or Message.
 	Story string `json:"-"`
-	// Again is the variable of make that replays the run: "RACE=gc-pause".
-	//
-	// Deprecated: use Replay.
-	Again string `json:"-"`
 }
 
 // with returns the finding with the result of a run or of an exploration. Nothing else copies the fields of a run.
@@ -260,11 +256,6 @@ func (f *Finding) render() {
 	}
 	if f.Run != nil {
 		f.Story += f.Run.String()
-	}
-	if f.Race != "" {
-		f.Again = "RACE=" + f.Race
-	} else if schedule := f.Replay(); schedule != "" {
-		f.Again = "SCHEDULE=" + schedule
 	}
 }
 

@@ -79,14 +79,5 @@ func (c Conflict) format(words string) string { return strings.Replace(words, "%
 
 // SetConflict records that the event breaks a promise, together with an earlier event: Against.
 func (e *Event) SetConflict(c Conflict, against int) {
-	words := conflictWords[c.Kind]
-	switch c.Kind { // programs compare the deprecated Mark with these words
-	case NeverExpires:
-		words = "for ever"
-	case OwnKey:
-		words = "its own"
-	case EndlessCall:
-		words = "and on"
-	}
-	e.Conflict, e.Against, e.Mark = c, against, "<- "+c.format(words)
+	e.Conflict, e.Against = c, against
 }

@@ -8,36 +8,8 @@ import (
 	"redislocklab/simulations/internal/model/trace"
 )
 
-// Programs written against the first release read the deprecated Mark.
-func TestMarkKeepsItsValue(t *testing.T) {
-	for kind, mark := range map[trace.ConflictKind]string{
-		trace.KeyOverwritten:  "<- was B's",
-		trace.KeyDeleted:      "<- was B's",
-		trace.LeaseChanged:    "<- is B's",
-		trace.ShortLease:      "<- too early",
-		trace.Overlap:         "<- so is B",
-		trace.NeverAcquired:   "<- not its own",
-		trace.LossNotReported: "<- not told",
-		trace.FalseLoss:       "<- it is not",
-		trace.OwnKey:          "<- its own",
-		trace.HeldByDead:      "<- dead",
-		trace.OutlivesOwner:   "<- too long",
-		trace.NotReleased:     "<- left behind",
-		trace.NeverExpires:    "<- for ever",
-		trace.ReleaseDenied:   "<- it was",
-		trace.WaitTooLong:     "<- too late",
-		trace.StillWaiting:    "<- waits on",
-		trace.GaveUpEarly:     "<- too early",
-		trace.FreeTooLong:     "<- too late",
-		trace.EndlessCall:     "<- and on",
-		trace.SendsAfterEnd:   "<- still",
-		trace.StaleWrite:      "<- too old",
-	} {
-		var e trace.Event
-		e.SetConflict(trace.Conflict{Kind: kind, Process: "B"}, 3)
-		require.Equal(t, mark, e.Mark)
-		require.Equal(t, 3, e.Against)
-	}
+func TestConflictInWords(t *testing.T) {
+	require.Equal(t, "was B's", trace.Conflict{Kind: trace.KeyDeleted, Process: "B"}.String())
 	require.Equal(t, "forever", trace.Conflict{Kind: trace.NeverExpires}.String())
 	require.Empty(t, trace.Event{}.Conflict.String())
 }

@@ -1,8 +1,6 @@
 // Package trace defines the record of a run as data: a Trace is a list of Events. The judge records
 // it; drawing and picture render it. encoding/json writes it, with times in nanoseconds, and reads it
 // back.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package trace
 
 import (
@@ -43,10 +41,6 @@ type Event struct {
 	Conflict Conflict `json:"conflict,omitzero"` // how the event breaks a promise; zero if it breaks none
 	Against  int      `json:"against,omitempty"` // the earlier event that it conflicts with, counted from 1; 0 if there is none
 
-	// Mark is the Conflict as the first release drew it: "<- was B's".
-	//
-	// Deprecated: use Conflict. JSON does not have the Mark.
-	Mark string `json:"-"`
 }
 
 // Kind is the kind of an event.

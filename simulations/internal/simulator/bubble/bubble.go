@@ -4,8 +4,6 @@
 // goroutines and subscriptions that a finished bubble leaves behind, and watch.go bubbles that do not finish.
 // client.go finds connections that would leave the simulation. Package bubble/sync has mutexes that a bubble
 // can wait for.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package bubble
 
 import (
@@ -20,7 +18,6 @@ import (
 
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/simulator/stall"
 	"redislocklab/simulations/internal/support/i18n"
@@ -150,7 +147,7 @@ func (r *run) finish(t *testing.T) error {
 
 // LockLine returns the line of the lock that made a call, "lock.go:71". callers is what runtime.Callers has stored there.
 func LockLine(callers []uintptr) string {
-	if at, found := frames.InLock(slices.DeleteFunc(stacktrace.Callers(callers), frames.IsScriptHelper)); found {
+	if at, found := stacktrace.InLock(slices.DeleteFunc(stacktrace.Callers(callers), stacktrace.IsScriptHelper)); found {
 		return at.String()
 	}
 	return ""

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -23,7 +22,7 @@ func Catch() {
 	if runtime.Callers(2, pcs[:]) == 1 && runtime.FuncForPC(pcs[0]).Name() == goexit {
 		// One frame is enough, and this has to be fast: the lab ends many goroutines with Goexit.
 		caller := stacktrace.Callers(pcs[:runtime.Callers(3, pcs[:])])[0]
-		if frames.OwnerOf(caller) != frames.Lock {
+		if stacktrace.OwnerOf(caller) != stacktrace.Lock {
 			return
 		}
 		if r := currentRun(); r != nil {
@@ -47,21 +46,21 @@ func handlePanic(panicked any) {
 	var pcs [64]uintptr
 	stack := stacktrace.Callers(pcs[:runtime.Callers(4, pcs[:])]) // after runtime.gopanic
 	r := currentRun()
-	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return frames.OwnerOf(f) != frames.Library })
-	if r == nil || i < 0 || frames.OwnerOf(stack[i]) != frames.Lock {
+	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return stacktrace.OwnerOf(f) != stacktrace.Library })
+	if r == nil || i < 0 || stacktrace.OwnerOf(stack[i]) != stacktrace.Lock {
 		panic(panicked)
 	}
 	if endedByLab(stack) {
 		return
 	}
 	why, format := cause.Panic, i18n.Text("%s panics at %s: %s")
-	if frames.Passes(stack, frames.UnlockUnacquired) {
+	if stacktrace.Passes(stack, stacktrace.UnlockUnacquired) {
 		why, format = cause.PanicUnacquired, i18n.Text("%s panics at %s: %s; Unlock was called without an acquisition")
 	}
-	if frames.Passes(stack, frames.UnlockAgain) {
+	if stacktrace.Passes(stack, stacktrace.UnlockAgain) {
 		format = i18n.Text("%s panics at %s: %s; this was a second Unlock after one acquisition")
 	}
-	if frames.Passes(stack, frames.ContextWithoutLock) {
+	if stacktrace.Passes(stack, stacktrace.ContextWithoutLock) {
 		why = cause.PanicInContext
 	}
 	message, _, _ := strings.Cut(strings.TrimPrefix(fmt.Sprint(panicked), "runtime error: "), "\n")
@@ -71,5 +70,5 @@ func handlePanic(panicked any) {
 // endedByLab reports whether the stack has a call of runtime.Goexit by the lab.
 func endedByLab(stack []stacktrace.Frame) bool {
 	i := slices.IndexFunc(stack, func(f stacktrace.Frame) bool { return f.Function == goexit })
-	return i >= 0 && i+1 < len(stack) && frames.OwnerOf(stack[i+1]) == frames.Lab
+	return i >= 0 && i+1 < len(stack) && stacktrace.OwnerOf(stack[i+1]) == stacktrace.Lab
 }

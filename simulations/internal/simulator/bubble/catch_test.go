@@ -11,7 +11,7 @@ import (
 
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/bubble"
-	"redislocklab/simulations/internal/simulator/frames"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
 type noHandle struct{ testLock }
@@ -59,10 +59,10 @@ func TestPanic(t *testing.T) {
 			panic("first")
 		}},
 		{"Unlock without an acquisition", want{cause.PanicUnacquired, true, ": no handle"}, func(l testLock) {
-			_ = frames.UnlockUnacquired(context.Background(), noHandle{l})
+			_ = stacktrace.UnlockUnacquired(context.Background(), noHandle{l})
 		}},
 		{"a second Unlock", want{cause.Panic, true, ": no handle; "}, func(l testLock) {
-			_ = frames.UnlockAgain(context.Background(), noHandle{l})
+			_ = stacktrace.UnlockAgain(context.Background(), noHandle{l})
 		}},
 		{"Goexit", want{cause.Goexit, true, ""}, func(l testLock) {
 			l.nextLine()

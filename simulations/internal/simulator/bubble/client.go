@@ -8,7 +8,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -79,7 +78,7 @@ func (c clients) collect(v reflect.Value, visited map[visit]bool) {
 			}
 			return
 		}
-		if frames.OwnerOf(stacktrace.Frame{Function: v.Type().PkgPath() + "."}) == frames.Library && v.Type().Name() != "" {
+		if stacktrace.OwnerOf(stacktrace.Frame{Function: v.Type().PkgPath() + "."}) == stacktrace.Library && v.Type().Name() != "" {
 			return // no library but the client has clients
 		}
 		for _, field := range v.Fields() {

@@ -9,7 +9,6 @@ import (
 	"sync/atomic"
 
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -31,12 +30,12 @@ func (r *run) leaks(deadlocked bool) *Problem {
 	if deadlocked {
 		subscriptionFound := len(leaked) > 0
 		for _, g := range r.guard.Goroutines() {
-			at, inLock := frames.InLock(g.Frames)
+			at, inLock := stacktrace.InLock(g.Frames)
 			creator, leak := g.CreatedBy, i18n.Text("%s leaves a goroutine behind, started at %s")
-			if passed, ok := frames.PassedToGroup(g); ok {
+			if passed, ok := stacktrace.PassedToGroup(g); ok {
 				creator, leak = passed, i18n.Text("%s leaves a goroutine behind, which is still at %s")
 			}
-			createdByLock := frames.OwnerOf(creator) == frames.Lock
+			createdByLock := stacktrace.OwnerOf(creator) == stacktrace.Lock
 			switch {
 			case createdByLock && isNew(creator):
 				startedByNew = append(startedByNew, i18n.Sprintf("New starts a goroutine that never ends, at %s", creator))
@@ -44,9 +43,9 @@ func (r *run) leaks(deadlocked bool) *Problem {
 				goroutines++
 				leaked = append(leaked, did(leak, creator))
 			case inLock:
-				place := i18n.Sprintf("%s:%d, in %s", path.Base(at.File), at.Line, frames.ShortName(at.Function))
+				place := i18n.Sprintf("%s:%d, in %s", path.Base(at.File), at.Line, stacktrace.ShortName(at.Function))
 				stuckCalls = append(stuckCalls, did(i18n.Text("%s never returns from %s"), place))
-			case !subscriptionFound && strings.Contains(g.Text, frames.ClientLibrary+"v9.(*channel)"):
+			case !subscriptionFound && strings.Contains(g.Text, stacktrace.ClientLibrary+"v9.(*channel)"):
 				leaked = append(leaked, append(disconnected, Origin{}.leftOpen())[0])
 			}
 		}
@@ -151,7 +150,7 @@ var calledFromCache sync.Map
 func (o Origin) String() string { return o.leftOpen().String() }
 
 func (o Origin) leftOpen() mistake {
-	if at, inLock := frames.InLock(stacktrace.Callers(o[:])); inLock {
+	if at, inLock := stacktrace.InLock(stacktrace.Callers(o[:])); inLock {
 		return did(i18n.Text("%s leaves a subscription open, created at %s"), at)
 	}
 	return did(i18n.Text("%s leaves a subscription open"))

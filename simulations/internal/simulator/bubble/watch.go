@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/simulator/stall"
 	"redislocklab/simulations/internal/support/i18n"
@@ -26,7 +25,7 @@ func stallProblem(s *stall.Stall) error {
 // for the mutex, because a dump does not show who holds it.
 func mutexProblem(all []stacktrace.Goroutine) error {
 	for _, g := range all {
-		at, inLock := frames.InLock(g.Frames)
+		at, inLock := stacktrace.InLock(g.Frames)
 		if !inLock || !stall.WaitsForMutex(g) {
 			continue
 		}
@@ -41,17 +40,17 @@ func mutexProblem(all []stacktrace.Goroutine) error {
 
 // waitsForReply reports whether the lock has sent a command from this goroutine and waits for the reply.
 func waitsForReply(g stacktrace.Goroutine) bool {
-	_, inLock := frames.InLock(g.Frames)
-	return inLock && !stall.WaitsForMutex(g) && strings.Contains(g.Text, "\n"+frames.ClientLibrary)
+	_, inLock := stacktrace.InLock(g.Frames)
+	return inLock && !stall.WaitsForMutex(g) && strings.Contains(g.Text, "\n"+stacktrace.ClientLibrary)
 }
 
 // busyProblem explains a bubble in which a goroutine of the lock has been busy for too long. computed tells whether
 // this is also true of one that computes.
 func busyProblem(all []stacktrace.Goroutine, computed bool) error {
 	for _, g := range all {
-		at, inLock := frames.InLock(g.Frames)
+		at, inLock := stacktrace.InLock(g.Frames)
 		switch {
-		case !inLock || stall.Blocked(g) || frames.Passes(g.Frames, frames.AwaitProgram):
+		case !inLock || stall.Blocked(g) || stacktrace.Passes(g.Frames, stacktrace.AwaitProgram):
 		case stall.Computes(g):
 			if computed {
 				return fault(cause.EndlessLoop, did(i18n.Text("%s loops without end at %s"), at))

@@ -1,8 +1,6 @@
 // Package clienthook lets one function handle every command between a go-redis client and Redis, so
 // that it can delay, lose or repeat commands. Packages world and contract inject their faults with it.
 // Start with Hook.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package clienthook
 
 import (

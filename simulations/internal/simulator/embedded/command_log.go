@@ -16,7 +16,6 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/simulator/bubble"
-	"redislocklab/simulations/internal/simulator/lacks"
 )
 
 // commandLog records what the judge and the explorer must know about the commands of a server and of its
@@ -156,7 +155,7 @@ func unsupported(m *miniredis.Miniredis, command string, args []string) string {
 	case command == "SCRIPT" && len(args) == 2 && strings.EqualFold(args[0], "LOAD"):
 		return analyze(args[1]).lacks
 	}
-	if feature := lacks.InCommand(command, args); feature != "" || m.Server().IsRegisteredCommand(command) {
+	if feature := lackInCommand(command, args); feature != "" || m.Server().IsRegisteredCommand(command) {
 		return feature
 	}
 	return command
@@ -172,7 +171,7 @@ func (l *commandLog) recordErrors(cmds []redis.Cmder, err error) {
 	defer l.mu.Unlock()
 	for _, cmd := range cmds {
 		if failed := cmp.Or(cmd.Err(), err); len(cmd.Args()) > 1 && (len(cmds) == 1 || cmd.Err() != nil) {
-			l.recordUnsupported(lacks.InError(cmd.Name(), fmt.Sprint(cmd.Args()[1]), failed.Error()))
+			l.recordUnsupported(lackInError(cmd.Name(), fmt.Sprint(cmd.Args()[1]), failed.Error()))
 		}
 	}
 }
@@ -181,7 +180,7 @@ func (l *commandLog) recordErrors(cmds []redis.Cmder, err error) {
 func (l *commandLog) recordUnsupported(feature string) {
 	if l.unsupported == "" && feature != "" {
 		l.unsupported = feature
-		lacks.Report(feature)
+		reportLack(feature)
 	}
 }
 

@@ -3,8 +3,6 @@
 // servers; this file has the server and its faults. A command arrives through conn.go, is recorded by
 // command_log.go and, if it is a script, can be answered by script_cache.go. keys.go reads the data, and
 // ttl.go corrects TTLs that are very long or already over.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package embedded
 
 import (

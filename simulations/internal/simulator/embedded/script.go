@@ -11,8 +11,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"redislocklab/simulations/internal/model/token"
-	"redislocklab/simulations/internal/simulator/lacks"
+	"redislocklab/simulations/internal/model/trace"
 )
 
 // scriptInfo says what the effect of a Lua script can depend on.
@@ -40,7 +39,7 @@ func analyze(text string) *scriptInfo {
 	sha := sha1.Sum([]byte(text))
 	s := &scriptInfo{
 		sha:            hex.EncodeToString(sha[:]),
-		lacks:          lacks.InScript(text),
+		lacks:          lackInScript(text),
 		usesSets:       usesSets.MatchString(text),
 		mentionsTime:   mentionsTime(text),
 		looksAtLetters: looksAtLetters(text),
@@ -70,10 +69,10 @@ func looksAtLetters(script string) bool {
 	return readsLetters.MatchString(joinsWithColon.ReplaceAllString(script, ""))
 }
 
-// tokens are the random words that a script sees. See token.InText.
+// tokens are the random words that a script sees. See trace.TokensIn.
 type tokens []string
 
-func tokensIn(seen, script string) tokens { return token.InText(seen, script) }
+func tokensIn(seen, script string) tokens { return trace.TokensIn(seen, script) }
 
 // placeholder stands for the nth token. It has the token's length, which a script may look at.
 func (t tokens) placeholder(n int) string {

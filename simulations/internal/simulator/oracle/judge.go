@@ -3,8 +3,6 @@
 // race), admission.go (locks whose key does not show the owner), handoff.go, steps.go (what only the explorer can judge),
 // record.go, holder.go and promises.go.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # Who holds the lock
 //
 // The judge does not take a lock's word for who owns it: the owner is the process whose command created the key. If the key does

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"redislocklab/simulations/internal/model/token"
+	"redislocklab/simulations/internal/model/trace"
 )
 
 // Redis is a server as the judge reads it.
@@ -112,7 +112,7 @@ func (n *node) apply(change keyChange, now keyState, by *Holder) {
 	switch change {
 	case created, overwritten:
 		n.owner, n.ownerParts, n.copied = by, identifyingParts(now.Parts), nil
-		if before := n.owners[now.text()]; before != by && token.IsArgument(now.text()) {
+		if before := n.owners[now.text()]; before != by && trace.MayBeToken(now.text()) {
 			n.copied = before
 		}
 	case updated:

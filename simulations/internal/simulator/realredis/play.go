@@ -3,8 +3,6 @@
 // notices a busy machine, and url.go finds the user's own server. server.go gives tests throwaway servers from
 // package redisserver; replicated.go and cluster.go combine several of them. These three need a Unix.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # Tests on real servers
 //
 // make test-redis needs a Unix system and a machine without much other load. It starts its own servers on free ports, and stops

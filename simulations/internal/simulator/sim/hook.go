@@ -14,7 +14,6 @@ import (
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
-	"redislocklab/simulations/internal/simulator/sticky"
 )
 
 // roundTrip is one command on its way from a process to a server and back, or a transaction, which is one
@@ -26,7 +25,7 @@ type roundTrip struct {
 	cmds    []redis.Cmder
 	cmd     redis.Cmder // the first of cmds, or EXEC
 	send    clienthook.Send
-	conn    sticky.Conn
+	conn    clienthook.Conn
 	sent    time.Duration
 	fault   faults.ID // to inject after the execution; NoFault: none
 	resent  bool      // the reply is that to the second execution
@@ -38,7 +37,7 @@ type roundTrip struct {
 // hook takes every command of a process to one server through its round trip. Subscriptions do not pass
 // through it: messages arrive whatever faults the process has.
 func (p *Process) hook(server *server) redis.Hook {
-	return new(sticky.Tracker).Hook(func(ctx context.Context, conn sticky.Conn, cmds []redis.Cmder, send clienthook.Send) (err error) {
+	return new(clienthook.Tracker).Hook(func(ctx context.Context, conn clienthook.Conn, cmds []redis.Cmder, send clienthook.Send) (err error) {
 		if !p.ready.Load() {
 			return send(ctx, cmds)
 		}

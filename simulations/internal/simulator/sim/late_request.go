@@ -12,6 +12,7 @@ import (
 
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/clienthook"
 )
 
 // A late request is still on its way when its connection breaks, for example in a proxy. For the process it is a lost
@@ -36,7 +37,7 @@ func MayBeLate(command string) bool {
 // the request is only lost, because no other connection could execute it.
 func (r *roundTrip) delayRequest(ctx context.Context) bool {
 	p := r.process
-	if r.fault != faults.LateRequest || r.needsScriptText(ctx) || !p.takeFault(r.fault, faults.LateRequest) {
+	if r.fault != faults.LateRequest || LacksScript(ctx, r.cmds, r.send) || !p.takeFault(r.fault, faults.LateRequest) {
 		return false
 	}
 	if p.watching || slices.ContainsFunc(r.cmds, blocks) || !MayBeLate(r.cmd.Name()) {
@@ -70,13 +71,13 @@ func WaitsForData(command string) bool {
 
 func blocks(cmd redis.Cmder) bool { return slices.Contains(blocking, cmd.Name()) }
 
-// needsScriptText reports whether the server lacks the script of an EVALSHA. Then the EVAL after it is late.
-func (r *roundTrip) needsScriptText(ctx context.Context) bool {
-	if len(r.cmds) > 1 || r.cmd.Name() != "evalsha" {
+// LacksScript reports whether the request is an EVALSHA whose script the server lacks. Then the EVAL after it is late.
+func LacksScript(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) bool {
+	if len(cmds) > 1 || cmds[0].Name() != "evalsha" {
 		return false
 	}
-	exists := redis.NewBoolSliceCmd(ctx, "script", "exists", firstArg(r.cmd))
-	err := r.send(context.WithoutCancel(ctx), []redis.Cmder{exists})
+	exists := redis.NewBoolSliceCmd(ctx, "script", "exists", firstArg(cmds[0]))
+	err := send(context.WithoutCancel(ctx), []redis.Cmder{exists})
 	return err == nil && !exists.Val()[0]
 }
 

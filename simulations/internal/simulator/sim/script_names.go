@@ -8,9 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/model/meaning"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
@@ -63,7 +61,7 @@ func scriptsIn(tr trace.Trace) (scripts []*tracedScript) {
 			i, scripts = len(scripts), append(scripts, &tracedScript{sha: sha})
 		}
 		s := scripts[i]
-		s.commands, s.file = append(s.commands, c), cmp.Or(s.file, file, meaning.FileOf(sha))
+		s.commands, s.file = append(s.commands, c), cmp.Or(s.file, file, trace.ScriptFile(sha))
 		if s.file == "" && callers != nil {
 			s.keepFunctionsOf(stacktrace.Callers(callers[:]))
 		}
@@ -88,7 +86,7 @@ func (s *tracedScript) keepFunctionsOf(stack []stacktrace.Frame) {
 	for _, f := range stack {
 		function := strings.TrimSuffix(f.Function, "[...]")
 		name := function[strings.LastIndex(function, ".")+1:]
-		if (frames.OwnerOf(f) == frames.Lock || frames.IsApplication(f)) && !uselessName.MatchString(name) {
+		if (stacktrace.OwnerOf(f) == stacktrace.Lock || stacktrace.IsApplication(f)) && !uselessName.MatchString(name) {
 			names = append(names, name)
 		}
 	}

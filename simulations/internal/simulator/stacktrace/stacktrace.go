@@ -1,7 +1,5 @@
 // Package stacktrace parses the goroutine stacks that the Go runtime prints: Parse for the text of
 // a crash or a dump, Dump for the goroutines of this process, Callers for program counters.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package stacktrace
 
 import (

@@ -10,7 +10,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"redislocklab/simulations/internal/simulator/cputime"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
@@ -50,14 +49,14 @@ func (w *watch) check(all []stacktrace.Goroutine) *Stall {
 		}
 	}
 	if snapshot != w.snapshot {
-		*w = watch{snapshot: snapshot, cpu: cputime.Used()}
+		*w = watch{snapshot: snapshot, cpu: CPUTime()}
 	}
 	w.unchanged++
 	switch {
 	case w.unchanged >= 2 && allBlocked:
 		return &Stall{Goroutines: all, AllBlocked: true}
 	case time.Duration(w.unchanged)*interval >= maxBusy:
-		return &Stall{Goroutines: all, Computed: cputime.Used()-w.cpu >= maxBusy}
+		return &Stall{Goroutines: all, Computed: CPUTime()-w.cpu >= maxBusy}
 	}
 	return nil
 }

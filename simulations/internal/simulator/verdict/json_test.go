@@ -16,11 +16,6 @@ func throughJSON(t *testing.T, r verdict.Report) (read verdict.Report) {
 	text, err := json.Marshal(r)
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(text, &read))
-	for i := range read.Trace {
-		if e := &read.Trace[i]; e.Conflict.Kind != "" {
-			e.SetConflict(e.Conflict, e.Against) // JSON does not have the deprecated Mark
-		}
-	}
 	return read
 }
 

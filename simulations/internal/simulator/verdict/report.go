@@ -1,8 +1,6 @@
 // Package verdict reports what runs say about a lock. Begin with Report, the result of a race or of an
 // exploration; then RunRace, which runs a race and reports on it.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # Adding an output format
 //
 // Every format is created from a Report, and not from the text of another format.
@@ -50,9 +48,9 @@ const (
 func (v Verdict) Word() string {
 	switch v {
 	case Holds:
-		return i18n.Text("holds")
+		return drawing.HoldsWord()
 	case Broken:
-		return i18n.Text("BROKEN")
+		return drawing.BrokenWord()
 	case Stopped:
 		return i18n.Text("stopped")
 	case NotJudged:

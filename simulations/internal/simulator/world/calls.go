@@ -9,9 +9,9 @@ import (
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/bubble"
-	"redislocklab/simulations/internal/simulator/frames"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -95,7 +95,7 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 		if a.acquired {
 			err = a.lock.Unlock(ctx)
 		} else {
-			err = frames.UnlockUnacquired(ctx, a.lock)
+			err = stacktrace.UnlockUnacquired(ctx, a.lock)
 		}
 		return resultOf(err)
 	})

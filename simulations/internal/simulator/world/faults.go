@@ -10,16 +10,8 @@ import (
 // Fault happens to a process at one of its commands.
 type Fault = sim.Fault
 
-const (
-	NoFault     = Fault(faults.None)
-	Pause       = Fault(faults.Pause)       // the process is paused before it sends the command
-	Crash       = Fault(faults.Crash)       // the process crashes before it sends the command
-	CrashAfter  = Fault(faults.CrashAfter)  // the process crashes after the execution
-	LoseRequest = Fault(faults.LoseRequest) // the command is not executed, and the client times out
-	LoseReply   = Fault(faults.LoseReply)   // the command is executed, and the client times out
-	PauseAfter  = Fault(faults.PauseAfter)  // the command is executed, and the process is paused before it receives the reply
-	Resend      = Fault(faults.Resend)      // the command is executed, the connection breaks, and the client sends it again
-)
+// NoFault lets a command run undisturbed.
+const NoFault = Fault(faults.None)
 
 // PauseSomewhere pauses the whole process at one command of its next call, as a garbage collection does.
 // Like CrashSomewhere, LoseReplySomewhere and ResendSomewhere, it makes Play run the scenario again for

@@ -181,9 +181,6 @@ func (p *Process) StartsLate() bool {
 	return true
 }
 
-// Inside reports whether it is in the critical section.
-func (p *Process) Inside() bool { return p.actor.holder.Inside }
-
 // Acquired reports whether its lock has reported a success. It must then call Unlock, even if it was told of a loss at once.
 func (p *Process) Acquired() bool { return p.actor.acquired }
 

@@ -12,7 +12,6 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/model/token"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/sim"
 )
@@ -41,7 +40,7 @@ func (labels) SortKey(cmd redis.Cmder) string {
 func (l labels) Argument(value string) string { return l.world.labelToken(value) }
 
 func (l labels) Reply(_ redis.Cmder, value string) string {
-	if label := l.world.labelToken(value); label != value || len(value) < token.MinLength {
+	if label := l.world.labelToken(value); label != value || len(value) < trace.MinTokenLength {
 		return label
 	}
 	return "a token"
@@ -55,7 +54,7 @@ func (w *World) registerTokens(a *Actor, cmd redis.Cmder) {
 		if at := strings.LastIndexByte(value, ':') + 1; strings.Contains(value[:at], w.lockName) && isRandom(value[at:]) {
 			value = value[at:] // of a key such as "latch:{order}:4KH2"
 		}
-		if i < 2 || !token.IsArgument(value) || strings.Contains(value, w.lockName) {
+		if i < 2 || !trace.MayBeToken(value) || strings.Contains(value, w.lockName) {
 			continue
 		}
 		if _, known := w.tokens[value]; !known {
@@ -67,7 +66,7 @@ func (w *World) registerTokens(a *Actor, cmd redis.Cmder) {
 
 // isRandom reports whether the end of a key is random, and not a name: names have no digits.
 func isRandom(end string) bool {
-	return len(end) >= token.MinLength && strings.ContainsAny(end, "0123456789")
+	return len(end) >= trace.MinTokenLength && strings.ContainsAny(end, "0123456789")
 }
 
 // labelToken replaces a token by the name of its owner, "A's", and a time by that of the run, "10s". A token may also

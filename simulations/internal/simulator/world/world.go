@@ -8,8 +8,6 @@
 // Start with actor.go and calls.go (what a process does), then observer.go (what the judge learns from the runtime),
 // and scenario.go or steps.go (the drivers). state.go says when the explorer may treat two states as one, and premises.go
 // when a run in real time has not tested the lock.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package world
 
 import (

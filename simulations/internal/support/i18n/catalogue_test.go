@@ -1,82 +1,21 @@
 package i18n
 
 import (
-	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-func TestEveryMessageHasATranslation(t *testing.T) {
-	for message, position := range messagesInSource(t) {
-		if Catalogue()[message] == "" {
-			t.Errorf("%s: add to zh-CN.po:\n%s\nmsgstr \"\"", position, header(message))
-		}
-	}
-}
+// InContext lets the external tests build the key of a message with a context.
+var InContext = inContext
 
-func TestEveryTranslationHasAMessage(t *testing.T) {
-	messages := messagesInSource(t)
+func TestNoMessageIsListedTwice(t *testing.T) {
 	entries, err := parse(catalogueFile)
 	require.NoError(t, err)
 	seen := map[string]bool{}
 	for _, e := range entries {
-		if messages[e.message] == "" {
-			t.Errorf("remove from zh-CN.po, because no code has this message:\n%s", header(e.message))
-		}
-		if seen[e.message] {
-			t.Errorf("zh-CN.po has this twice:\n%s", header(e.message))
-		}
+		require.False(t, seen[e.message], "zh-CN.po has this twice: %q", e.message)
 		seen[e.message] = true
-	}
-}
-
-// header returns the lines of the catalogue that name a message.
-func header(key string) string {
-	if context, message, found := strings.Cut(key, inContext("", "")); found {
-		return fmt.Sprintf("msgctxt %q\nmsgid %q", context, message)
-	}
-	return fmt.Sprintf("msgid %q", key)
-}
-
-// argument accepts every verb, and records the last one.
-type argument struct{ verb rune }
-
-func (a *argument) Format(_ fmt.State, verb rune) { a.verb = verb }
-func (a *argument) Error() string                 { return "" }
-
-// verbs returns the verb with which a format prints each argument, or 0 if it omits it. It reports whether the format
-// is valid with that many arguments.
-func verbs(format string, count int) ([]rune, bool) {
-	arguments := make([]any, count)
-	for i := range arguments {
-		arguments[i] = &argument{}
-	}
-	text := fmt.Errorf(format, arguments...).Error()
-	used := make([]rune, count)
-	for i, a := range arguments {
-		used[i] = a.(*argument).verb
-	}
-	return used, !strings.Contains(text, "%!")
-}
-
-func TestTranslationsTakeTheArgumentsOfTheirMessages(t *testing.T) {
-	for message := range messagesInSource(t) {
-		for count := 1; count <= strings.Count(message, "%"); count++ {
-			english, valid := verbs(message, count)
-			if !valid {
-				continue
-			}
-			chinese, valid := verbs(Catalogue()[message], count)
-			for i, verb := range chinese {
-				valid = valid && (verb == 0 || verb == english[i])
-			}
-			if !valid {
-				t.Errorf("%q does not fit the arguments of %q", Catalogue()[message], message)
-			}
-			break
-		}
 	}
 }
 

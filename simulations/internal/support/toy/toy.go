@@ -1,7 +1,5 @@
 // Package toy has small locks for tests. Locker is a correct lock in which a test replaces one function by
 // a faulty one. Random combines good and bad parts, for tests that need many different locks.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package toy
 
 import (
@@ -78,11 +76,6 @@ func (l *Locker) Attempt(ctx context.Context, ttl time.Duration) (int, error) {
 	l.Again = err != nil
 	return n, err
 }
-
-// Ask is Attempt.
-//
-// Deprecated: use Attempt.
-func (l *Locker) Ask(ctx context.Context, ttl time.Duration) (int, error) { return l.Attempt(ctx, ttl) }
 
 // Offers selects the methods of a lock besides TryLock and Unlock: Lock, Context and FencingToken.
 type Offers struct{ Waits, Tells, Fences bool }

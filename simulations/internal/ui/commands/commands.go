@@ -2,13 +2,23 @@
 // in package lab, and its target in the Makefile. make docs writes simulations/docs/commands.md from the table, and
 // "go test ./simulations/internal/ui/commands -update" the files of make help.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # Variables
 //
 // The name of a variable works in any case, singular or plural, and a misspelled one is an error. Variables that exclude each
-// other, such as LOCK and PROGRAM, are refused. In LOCK and JAVA_CP, ~ is the home folder. Package internal/makeargs has the
-// further rules for a call by make.
+// other, such as LOCK and PROGRAM, are refused. In LOCK and JAVA_CP, ~ is the home folder. No message
+// shows a value, because it could contain a password.
+//
+// # Calls by make
+//
+// The Makefile runs this for each goal, with the variables that the user has typed:
+//
+//	lab --make GOAL "ALL GOALS" NAME=VALUE...
+//
+// [MakeCall] turns that into arguments for [Parse]. A typed variable can be meant for another goal or for a program that the
+// lab starts, so the lab only notes one that the command does not use, and passes it on in the environment. An exported
+// variable counts only under its exact name, and a typed one wins. Under another make, only the exact names count, because
+// that make passes on its own variables. The help, the tests and the checks do not start the lab, so they know a name only in
+// upper or lower case, and ignore others.
 package commands
 
 import (

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/ui/spelling"
 )
 
 // ErrUnknown is the error of Parse for a word that is no command.
@@ -109,11 +108,10 @@ func (c Command) Arguments(given []string) ([]string, error) {
 // noArgument returns the error for a variable that the command does not read. It never shows the value.
 func (c Command) noArgument(name string) error {
 	forLock, _ := Find(c.Name + "-lock")
-	right := spelling.Nearest(name, append(variablesOf(c, forLock), settings...))
-	switch {
-	case right != "" && right != name && !slices.Contains(variablesOf(table...), name):
-		return i18n.Errorf("there is no variable %s; the closest match is %s", name, right)
-	case len(c.Args) == 0:
+	if err := misspelled(name, variablesOf(c, forLock)); err != nil {
+		return err
+	}
+	if len(c.Args) == 0 {
 		return i18n.Errorf("%s has no argument %s", c.Name, name)
 	}
 	return i18n.Errorf("%s has no argument %s; its arguments are %s", c.Name, name, c.arguments())
@@ -132,7 +130,7 @@ func Settings(words []string) (environment map[string]string, others []string) {
 	environment = map[string]string{}
 	for _, word := range words {
 		name, value := cutVariable(word)
-		if setting := spelling.SameWord(name, settings); setting != "" {
+		if setting := sameWord(name, settings); setting != "" {
 			environment[setting] = value
 		} else if isToolVariable(name) {
 			environment[name] = value
@@ -173,7 +171,7 @@ func respell(given []string) []string {
 	given, all := slices.Clone(given), variablesOf(table...)
 	for i, word := range given {
 		name, value := cutVariable(word)
-		if right := spelling.SameWord(name, all); right != "" {
+		if right := sameWord(name, all); right != "" {
 			given[i] = right + "=" + value
 		}
 	}

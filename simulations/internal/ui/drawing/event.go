@@ -6,7 +6,6 @@ import (
 
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/faults"
-	"redislocklab/simulations/internal/model/meaning"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -20,18 +19,13 @@ func Words(e trace.Event) string {
 	return text
 }
 
-// Deed is the Action after the symbol that Lanes draws before it: "| working".
-//
-// Deprecated: use Action.
-func Deed(e trace.Event) string { return symbol(e) + Action(e) }
-
 // Action describes an event without its result: "GET". It is empty if the note beside the lanes says
 // everything.
 func Action(e trace.Event) string { return action(explained(e)) }
 
 // explained returns the event with the meaning of its reply, if that is known.
 func explained(e trace.Event) trace.Event {
-	e, _ = meaning.Explain(e)
+	e, _ = trace.Explain(e)
 	return e
 }
 

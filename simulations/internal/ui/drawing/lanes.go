@@ -1,8 +1,6 @@
 // Package drawing renders a trace as text. Begin with Lanes, a table with a lane for each process. The
 // words in it are in steps.go, event.go and command.go; the package picture uses them, too.
 //
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
-//
 // # Marks in a timeline
 //
 // A command appears at the time when it reaches Redis, without its key and value. These events need an explanation:
@@ -39,7 +37,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"redislocklab/simulations/internal/model/meaning"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -245,7 +242,7 @@ func drawRows(steps []Step, columns int) string {
 // actionWithArguments is Action with the keys and values of a command. The token in the SET of a lock says nothing new,
 // and neither do the arguments of the lab's own scripts.
 func actionWithArguments(raw trace.Event) string {
-	e, known := meaning.Explain(raw)
+	e, known := trace.Explain(raw)
 	switch {
 	case known && (e.Command.Name == "set" || isScript(e.Command)):
 		return WithKey(raw)

@@ -17,11 +17,6 @@ type Step struct {
 	Repeated    int    // how many events like the step before it this step stands for; 0: it is one event, or a Group
 	Group       Group  // the steps before it whose repetitions this step stands for; zero: there are none
 
-	// Deprecated: use Action. Deed also has the symbol that Lanes draws before it: "| working".
-	Deed string
-	// Deprecated: use Result.
-	Came string
-
 	symbol string
 }
 
@@ -82,7 +77,6 @@ func stepsWith(tr trace.Trace, describe wording) (steps []Step) {
 		if size, times := repetitions(events, i, min(single-1, maxGroup)); times > 0 {
 			step, count, single = repeated(tr[i:i+size], times), size*times, 0
 		}
-		step.Deed, step.Came = step.symbol+step.Action, step.Result
 		steps = append(steps, step)
 		nth = append(nth, slices.Repeat([]int{len(steps)}, count)...)
 		i += count

@@ -8,8 +8,14 @@ import (
 	"unicode"
 
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/support/printable"
 )
+
+// HoldsWord returns the verdict for a lock that passes, in the language of the output.
+func HoldsWord() string { return i18n.Text("holds") }
+
+// BrokenWord returns the verdict for a lock that fails, in the language of the output.
+func BrokenWord() string { return i18n.Text("BROKEN") }
 
 var listMarker = regexp.MustCompile(`^(-|\d\.) `)
 
@@ -58,7 +64,7 @@ func Width(text string) (n int) {
 	for _, r := range text {
 		if wide(r) {
 			n += 2
-		} else if r != inlinecode.Joiner {
+		} else if r != printable.Joiner {
 			n++
 		}
 	}
@@ -77,7 +83,7 @@ func parts(word string) (parts []string) {
 	for i, r := range word {
 		besideWide := wide(last) || wide(r)
 		heldByMark := strings.ContainsRune("，。、；：？！）》」”", r) || strings.ContainsRune("（《「“", last)
-		joined := r == inlinecode.Joiner || last == inlinecode.Joiner
+		joined := r == printable.Joiner || last == printable.Joiner
 		if i > 0 && besideWide && !heldByMark && !joined {
 			parts, start = append(parts, word[start:i]), i
 		}

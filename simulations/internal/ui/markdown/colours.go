@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"strings"
 
-	"redislocklab/simulations/internal/simulator/verdict"
-	"redislocklab/simulations/internal/ui/console"
+	"redislocklab/simulations/internal/ui/drawing"
+	"redislocklab/simulations/internal/ui/terminal"
 )
 
 // Colours says whether a text gets the colours of a terminal.
@@ -16,11 +16,11 @@ type Colours bool
 
 // ForFile returns the colours for out: none unless it is a terminal that accepts escape codes, and none with NO_COLOR.
 func ForFile(out *os.File) Colours {
-	return Colours(IsTerminal(out) && console.AcceptsEscapeCodes() && os.Getenv("NO_COLOR") == "")
+	return Colours(IsTerminal(out) && terminal.AcceptsEscapeCodes() && os.Getenv("NO_COLOR") == "")
 }
 
 // IsTerminal reports whether file is a terminal or a Windows console.
-func IsTerminal(file *os.File) bool { return console.IsTerminal(file) }
+func IsTerminal(file *os.File) bool { return terminal.IsTerminal(file) }
 
 const (
 	bold  = "1"
@@ -46,7 +46,7 @@ func (c Colours) Verdicts(line string) string {
 	if !c {
 		return line
 	}
-	pattern, done := verdictPattern(verdict.Holds.Word(), verdict.Broken.Word()), ""
+	pattern, done := verdictPattern(drawing.HoldsWord(), drawing.BrokenWord()), ""
 	for {
 		found := pattern.FindStringSubmatchIndex(line)
 		if found == nil {

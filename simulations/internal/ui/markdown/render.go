@@ -1,8 +1,6 @@
 // Package markdown shows Markdown in a terminal: Render. It knows the subset that the lab's documents
 // use. Start with this file, which also aligns tables and breaks long lines of code; colours.go
 // decides about colours.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package markdown
 
 import (
@@ -10,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/support/inlinecode"
+	"redislocklab/simulations/internal/support/printable"
 	"redislocklab/simulations/internal/ui/drawing"
 )
 
@@ -72,12 +70,12 @@ func Render(markdown string, c Colours) string {
 		out.WriteString(line + "\n")
 	}
 	flush()
-	return inlinecode.Restore(emptyLines.ReplaceAllString(out.String(), "\n\n"))
+	return printable.Restore(emptyLines.ReplaceAllString(out.String(), "\n\n"))
 }
 
 // plainText removes links, emphasis and code marks from a line.
 func plainText(line string) string {
-	line = inlinecode.Protect(line)
+	line = printable.Protect(line)
 	return emphasis.ReplaceAllString(link.ReplaceAllString(line, "$1"), "$1")
 }
 

@@ -1,8 +1,6 @@
 // Package picture renders a trace as SVG. Time runs downwards, but not to scale: each step has a row.
 // Begin with this file, which computes the positions and the bars (what lasts from one step until
 // the next); then row.go (one step) and svg.go (the file).
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package picture
 
 import (

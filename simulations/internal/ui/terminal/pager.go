@@ -1,7 +1,5 @@
 // Package terminal shows long output one screen at a time. Begin with Pager; size_*.go find the size of the
 // terminal on each operating system.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package terminal
 
 import (
@@ -12,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/ui/console"
 	"redislocklab/simulations/internal/ui/drawing"
 )
 
@@ -106,7 +103,7 @@ func (p *Pager) Confirm(prompt, want string) {
 	fmt.Fprint(p.Out, prompt)
 	answer, err := p.In.ReadString('\n')
 	p.ended = err != nil || !strings.EqualFold(strings.TrimSpace(answer), want)
-	if err == nil && console.AcceptsEscapeCodes() {
+	if err == nil && AcceptsEscapeCodes() {
 		fmt.Fprint(p.Out, "\x1b[A\r\x1b[K") // replaces the prompt, which Enter has left
 	}
 	p.Lines = 0

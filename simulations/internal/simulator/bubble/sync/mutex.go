@@ -2,8 +2,6 @@
 // clock of a bubble stops while a goroutine waits for a sync.Mutex. Here, a waiter blocks on a channel
 // instead, and the clock advances. The mutexes are slower, and fair; otherwise they behave the same.
 // Start with Mutex in this file. std.go has the names that need no replacement.
-//
-// This package is the lab's own machinery; simulations/README.md names the packages to import.
 package sync
 
 import (

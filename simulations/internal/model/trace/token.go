@@ -1,0 +1,41 @@
+package trace
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+// MinTokenLength is the length from which on a value counts as random.
+const MinTokenLength = 16
+
+// MayBeToken reports whether an argument of a command is a token. It also accepts numbers of MinLength
+// characters, and shorter values that are neither numbers nor words. Longer than any token is a script.
+func MayBeToken(arg string) bool {
+	if len(arg) >= MinTokenLength {
+		return len(arg) <= 256
+	}
+	_, err := strconv.ParseInt(arg, 10, 64)
+	isNumber, isWord := err == nil, strings.TrimFunc(arg, unicode.IsLetter) == ""
+	return len(arg) >= 8 && !isNumber && !isWord
+}
+
+// TokensIn returns the tokens in a text that a script sees, without duplicates. It rejects numbers, and
+// words that the script contains itself. If one token begins with another, the longer one comes first.
+func TokensIn(text, script string) []string {
+	separator := func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_+/=-", r)
+	}
+	words := slices.DeleteFunc(strings.FieldsFunc(text, separator), func(word string) bool {
+		if len(word) < MinTokenLength {
+			return true
+		}
+		_, err := strconv.ParseFloat(word, 64)
+		return err == nil || strings.Contains(script, word)
+	})
+	slices.Sort(words)
+	words = slices.Compact(words)
+	slices.Reverse(words)
+	return words
+}

@@ -1,0 +1,11 @@
+package stall
+
+import "time"
+
+var start = time.Now()
+
+// CPUTime returns the CPU time of all threads since the process started. On systems that do not tell, it is the real
+// time.
+func CPUTime() time.Duration { return used() }
+
+func sinceStart() time.Duration { return time.Since(start) }
