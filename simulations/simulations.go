@@ -53,20 +53,6 @@ func Stages() []locks.Subject {
 // "make judge" has neither limitation, because it builds the package once per
 // process and substitutes its own mutexes. See
 // simulations/docs/judge-your-lock.md.
-//
-// To judge a lock of your own:
-//
-//	func TestOwnLock(t *testing.T) {
-//		mine := locks.Subject{Name: "mine", New: func(client redis.UniversalClient, name string) locks.Locker {
-//			return lua.New(client, name) // yours; its key is lock:{name}, or mine.Key says which
-//		}}
-//		for _, race := range simulations.Scenarios() {
-//			want := simulations.Expected(race.Name, "stage3") // the stage that yours should match
-//			report := simulations.Play(t, race, mine)
-//			require.Equal(t, want, report.Verdict, "%s\n%s", race.Name, report)
-//		}
-//		require.Equal(t, verdict.Holds, explorer.Explore(t, mine, explorer.Bounds{Faults: 1}).Verdict)
-//	}
 func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...oracle.Invariant) verdict.Report {
 	t.Helper()
 	return NewRunner(subject).Play(t, s, also...)
@@ -93,9 +79,6 @@ func (r *Runner) Play(t *testing.T, s world.Scenario, also ...oracle.Invariant) 
 		return *r.preflight.Said
 	}
 	subject := r.preflight.Adapt(r.subject)
-	if s.OneProcess {
-		subject = inOneProcess(subject)
-	}
 	promises := append([]oracle.Invariant{s.About}, also...)
 	var problem *bubble.Problem
 	report := verdict.RunRace(s, func(run func(*world.World)) {
@@ -105,27 +88,6 @@ func (r *Runner) Play(t *testing.T, s world.Scenario, also ...oracle.Invariant) 
 		return verdict.OfProblem(problem)
 	}
 	return report
-}
-
-// inOneProcess returns a variant of subject in which A and B share one copy of
-// the lock's package.
-func inOneProcess(subject locks.Subject) locks.Subject {
-	as := subject.As
-	if as == nil {
-		return subject
-	}
-	var first locks.Subject
-	subject.As = func(process int) locks.Subject {
-		switch process {
-		case 0:
-			first = as(0)
-			return first
-		case 1:
-			return first
-		}
-		return as(process)
-	}
-	return subject
 }
 
 // FindScenario returns the race with the given name. If there is none, the

@@ -9,7 +9,7 @@ import (
 
 	"redislocklab/simulations/internal/check/appcheck"
 	"redislocklab/simulations/internal/check/explorer"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/golden"
 	"redislocklab/simulations/internal/support/i18n"
@@ -43,7 +43,7 @@ func messagesWithOne() string {
 func TestCountsOfOne(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
 	require.NotRegexp(t, `\b1\s+(random\s+)?(runs|steps|processes|expiries|faults|preemptions)\b`, messagesWithOne())
-	require.Regexp(t, `1 schedule$`, describe(userlock.Finding{Bounds: &explorer.Bounds{}, Verdict: verdict.Holds, Schedules: 1}))
+	require.Regexp(t, `1 schedule$`, describe(findings.Finding{Bounds: &explorer.Bounds{}, Verdict: verdict.Holds, Schedules: 1}))
 	for _, language := range []string{"en", "zh"} {
 		i18n.Use(language)
 		text := messagesWithOne()

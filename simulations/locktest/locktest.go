@@ -14,6 +14,9 @@ import (
 	"sync"
 	"testing"
 
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -53,8 +56,8 @@ import (
 func TestLock[C any, L locks.Locker](t *testing.T, newLock func(client C, name string) L) {
 	t.Helper()
 	i18n.Use(os.Getenv("LAB_LANG"))
-	if userlock.IsChild() {
-		userlock.Judge(t, []userlock.Process{{Subject: func() locks.Subject { return userlock.SubjectOf(newLock) }}})
+	if examine.IsChild() {
+		examine.Judge(t, []examine.Process{{Subject: func() locks.Subject { return examine.SubjectOf(newLock) }}})
 		return // the request names another test
 	}
 	if _, again := running.LoadOrStore(t.Name(), true); again {
@@ -69,7 +72,7 @@ func TestLock[C any, L locks.Locker](t *testing.T, newLock func(client C, name s
 	if err != nil {
 		t.Fatal(err)
 	}
-	report(t, judged.Conclude(lock))
+	report(t, lock.Conclude(judged))
 }
 
 // running contains the names of the tests that have called TestLock. A child
@@ -130,7 +133,7 @@ func splitName(function string) (path, name string) {
 
 // report runs a subtest for each promise and each race. It fails t if and only
 // if make judge would give a verdict other than "holds".
-func report(t *testing.T, c userlock.Conclusion) {
+func report(t *testing.T, c conclusion.Conclusion) {
 	t.Helper()
 	if c.Compiler != "" {
 		t.Fatal(c.Compiler + summary(c))
@@ -165,7 +168,7 @@ func report(t *testing.T, c userlock.Conclusion) {
 }
 
 // promises returns the broken promises, worst first, followed by the others.
-func promises(c userlock.Conclusion) []oracle.Invariant {
+func promises(c conclusion.Conclusion) []oracle.Invariant {
 	all := slices.Clone(c.Broken)
 	if len(c.Explorations) > 0 && !c.Unusable() {
 		for _, promise := range c.Explorations[0].Checked {
@@ -179,7 +182,7 @@ func promises(c userlock.Conclusion) []oracle.Invariant {
 
 // reporter gives each subtest its result.
 type reporter struct {
-	userlock.Conclusion
+	conclusion.Conclusion
 	failed     int    // number of failed subtests
 	hiddenRace string // the first race's subtest that failed without printing its run
 }
@@ -197,7 +200,7 @@ func (r *reporter) promise(t *testing.T, promise oracle.Invariant) {
 	}
 }
 
-func (r *reporter) race(t *testing.T, race userlock.Finding) {
+func (r *reporter) race(t *testing.T, race findings.Finding) {
 	t.Helper()
 	switch {
 	case race.Verdict == verdict.NotJudged && race.Reason == r.Reason: // the parent test prints this reason
@@ -216,7 +219,7 @@ func (r *reporter) race(t *testing.T, race userlock.Finding) {
 
 // fail marks t as failed. It prints the run only for the first failing subtest,
 // which is the one with the worst violation or the one selected by -run.
-func (r *reporter) fail(t *testing.T, f userlock.Finding) {
+func (r *reporter) fail(t *testing.T, f findings.Finding) {
 	t.Helper()
 	r.failed++
 	if r.failed > 1 {
@@ -224,16 +227,16 @@ func (r *reporter) fail(t *testing.T, f userlock.Finding) {
 		return
 	}
 	text := strings.TrimPrefix(f.Story, "\n") + "\n"
-	if remark := f.Remark(); remark != "" {
+	if remark := conclusion.Remark(f); remark != "" {
 		text += fill(subtestColumns, remark) + "\n\n"
 	}
-	verdictLine := i18n.Sprintf("BROKEN: %s", f.Invariant) + " (" + f.Consequence().Word() + ")"
+	verdictLine := i18n.Sprintf("BROKEN: %s", f.Invariant) + " (" + conclusion.ConsequenceOf(f).Word() + ")"
 	t.Error(verdictLine + "\n\n" + text + i18n.Text("Again: ") + command(t.Name()))
 }
 
 // describe formats the result of an exploration. It includes the number of
 // schedules if all of them were tried and could be counted.
-func describe(f userlock.Finding) string {
+func describe(f findings.Finding) string {
 	if f.Verdict != verdict.Holds || f.Schedules == math.MaxInt {
 		return i18n.Sprintf("%s: %s", f.Bounds, f.Verdict.Word())
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/explorer"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
 	"redislocklab/simulations/internal/ui/markdown"
@@ -150,7 +150,7 @@ func TestDescribe(t *testing.T) {
 		{verdict.Stopped, math.MaxInt, "stopped"},
 		{verdict.NotJudged, 0, "not judged"},
 	} {
-		text := describe(userlock.Finding{Verdict: test.verdict, Schedules: test.schedules, Bounds: &explorer.Bounds{}})
+		text := describe(findings.Finding{Verdict: test.verdict, Schedules: test.schedules, Bounds: &explorer.Bounds{}})
 		require.Equal(t, bounds+test.want, text)
 	}
 }

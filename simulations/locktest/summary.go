@@ -3,7 +3,7 @@ package locktest
 import (
 	"strings"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/printable"
 	"redislocklab/simulations/internal/ui/drawing"
@@ -18,8 +18,8 @@ const (
 )
 
 // summary explains the verdict in the same words as make judge.
-func summary(c userlock.Conclusion) (text string) {
-	advice := userlock.SentenceList{Heading: i18n.Text("Advice:"), Sentences: c.GuidanceInMarkdown()}
+func summary(c conclusion.Conclusion) (text string) {
+	advice := conclusion.SentenceList{Heading: i18n.Text("Advice:"), Sentences: c.GuidanceInMarkdown()}
 	for _, list := range append(c.Scope(), advice) {
 		if len(list.Sentences) > 0 {
 			text += "\n" + list.Heading

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/golden"
 	"redislocklab/simulations/internal/support/i18n"
@@ -24,7 +24,7 @@ func requireFits(t *testing.T, columns int, text string) {
 
 func TestSummaryFitsTheLog(t *testing.T) {
 	t.Cleanup(func() { i18n.Use("") })
-	c := userlock.Conclusion{
+	c := conclusion.Conclusion{
 		Verdict:     verdict.Holds,
 		Tested:      []string{"A short sentence.", strings.Repeat("a word ", 20)},
 		NotTested:   []string{"A reason with two lines:\nlock.(*Lock).watch(*a) and lock.New[int](0x1)."},

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -21,7 +22,7 @@ func TestAdapters(t *testing.T) {
 	testlevel.Long(t)
 	saved := readSaved(t, root).Find("redislock default").Races
 	for _, name := range []string{"redislock", "acquire"} {
-		judged, err := userlock.Lock{Folder: "simulations/peers/adapters/" + name}.Run(t.Context(), "../..", func(userlock.Finding) {})
+		judged, err := userlock.Lock{Folder: "simulations/peers/adapters/" + name}.Run(t.Context(), "../..", func(findings.Finding) {})
 		require.NoError(t, err)
 		require.True(t, judged.Ran(), "%+v", judged)
 		for _, f := range judged.Findings {
@@ -43,7 +44,7 @@ func TestPrintedAdapter(t *testing.T) {
 	}
 	judged, err := lock.Run(t.Context(), "../..", nil)
 	require.NoError(t, err)
-	c := judged.Conclude(lock)
+	c := lock.Conclude(judged)
 	require.Equal(t, verdict.Holds, c.Verdict, c.Compiler+c.Reason)
 	require.NotContains(t, strings.Join(c.Assumptions, " "), "TryLock waits")
 }
@@ -62,7 +63,7 @@ func TestProgramAdaptersGetNoWarning(t *testing.T) {
 			ctx, cancel := context.WithCancelCause(t.Context())
 			defer cancel(nil)
 			lock := userlock.Lock{Program: c.program.command, Dir: folder, Bounds: userlock.DefaultBounds(), Length: userlock.DefaultLength()}
-			judged, err := lock.Run(ctx, root, func(f userlock.Finding) {
+			judged, err := lock.Run(ctx, root, func(f findings.Finding) {
 				if f.Cause == cause.SlowProgram {
 					cancel(errors.New(f.Step))
 				}

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/examine"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -22,7 +22,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	userlock.Main() // it is also the judge of the adapters
+	examine.Main() // it is also the judge of the adapters
 	flag.Parse()
 	if err := flag.Set("test.parallel", "8"); err != nil { // races in real time mostly wait
 		panic(err)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/cli/measured"
+	"redislocklab/simulations/internal/cli/peerverdicts"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -79,8 +79,8 @@ func TestSaveAcceptsAStringOrAFunction(t *testing.T) {
 	}
 }
 
-func readSaved(t *testing.T, root string) measured.Locks {
-	saved, err := measured.Read(root)
+func readSaved(t *testing.T, root string) peerverdicts.Locks {
+	saved, err := peerverdicts.Read(root)
 	require.NoError(t, err)
 	return saved
 }
@@ -96,15 +96,15 @@ func sameOutputs(v verdict.Verdict) (outputs []output) {
 // Saving without any run changes nothing. So the file also has the current columns, and no race that was removed.
 func TestSaveKeepsWhatWasNotRun(t *testing.T) {
 	saved, dir := readSaved(t, root), t.TempDir()
-	require.NoError(t, measured.Write(dir, saved))
+	require.NoError(t, peerverdicts.Write(dir, saved))
 	require.NoError(t, saveVerdicts(dir, sameOutputs("")))
-	require.Equal(t, saved, readSaved(t, dir), "make peers SAVE=1 updates %s", measured.File)
+	require.Equal(t, saved, readSaved(t, dir), "make peers SAVE=1 updates %s", peerverdicts.File)
 }
 
 func TestSaveWritesOnlyWhatWasRun(t *testing.T) {
 	dir := t.TempDir()
 	old := map[string]verdict.Verdict{"resent": verdict.Broken, "failover": verdict.Broken, "removed": verdict.Holds}
-	require.NoError(t, measured.Write(dir, measured.Locks{{Name: "redislock default", Races: old}}))
+	require.NoError(t, peerverdicts.Write(dir, peerverdicts.Locks{{Name: "redislock default", Races: old}}))
 	outputs := sameOutputs("")
 	outputs[0].results["resent"][0].report.Verdict = verdict.Holds
 	outputs[0].results[exploration][0].report = verdict.Report{Verdict: verdict.Holds, Schedules: 7}
@@ -112,6 +112,6 @@ func TestSaveWritesOnlyWhatWasRun(t *testing.T) {
 
 	saved := readSaved(t, dir)
 	races := map[string]verdict.Verdict{"resent": verdict.Holds, "failover": verdict.Broken}
-	require.Equal(t, measured.Lock{Name: "redislock default", Group: "go", Races: races, Explored: verdict.Holds, Schedules: 7}, saved[0])
+	require.Equal(t, peerverdicts.Lock{Name: "redislock default", Group: "go", Races: races, Explored: verdict.Holds, Schedules: 7}, saved[0])
 	require.Empty(t, saved.Find("redis-py").Races)
 }

@@ -19,17 +19,19 @@ func TestVersionsAreThoseOfTheModule(t *testing.T) {
 	}
 }
 
-// The page names each library that its functions import, with the version that these tests run.
-func TestPageNamesImportsAndVersions(t *testing.T) {
-	for _, file := range []string{"choosing-a-lock.md", "choosing-a-lock.zh-CN.md"} {
-		page, err := os.ReadFile(documents + file)
+func TestPagesNameImportsAndVersions(t *testing.T) {
+	for _, language := range []string{".md", ".zh-CN.md"} {
+		imports, err := os.ReadFile(documents + "choosing-a-lock" + language)
 		require.NoError(t, err)
+		versions, err := os.ReadFile(documents + "measurements" + language)
+		require.NoError(t, err)
+		paths := []string{"go-redsync/redsync/v4/redis/goredis/v9", "redis/rueidis/rueidislock"}
 		for _, version := range Versions() {
-			module, number, _ := strings.Cut(version, " ")
-			require.True(t, strings.Contains(string(page), "`github.com/"+module+"` "+number), "%s lacks %s", file, version)
+			require.True(t, strings.Contains(string(versions), version), "measurements%s lacks %s", language, version)
+			paths = append(paths, strings.Fields(version)[0])
 		}
-		for _, path := range []string{"go-redsync/redsync/v4/redis/goredis/v9", "redis/rueidis/rueidislock"} {
-			require.True(t, strings.Contains(string(page), "`github.com/"+path+"`"), "%s lacks %s", file, path)
+		for _, path := range paths {
+			require.True(t, strings.Contains(string(imports), "`github.com/"+path+"`"), "choosing-a-lock%s lacks %s", language, path)
 		}
 	}
 }

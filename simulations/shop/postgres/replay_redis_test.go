@@ -20,8 +20,8 @@ import (
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/realredis"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/shop/postgres/internal/pgtest"
 )
 
@@ -131,7 +131,7 @@ func (r *realRun) executeCommand(i int) {
 // reached Redis.
 func (r *realRun) loseRequest(e trace.Event) {
 	description := ownerToken.ReplaceAllString(describeCommand(e.Command.Name, e.Command.Args), e.Actor+"'s")
-	r.awaitStep(e, description).proceed <- sim.ErrNoReply
+	r.awaitStep(e, description).proceed <- faultsim.ErrNoReply
 }
 
 // awaitExpiry returns when Redis has let the key expire. A key with an owner token in its name, such as the receipt of
@@ -156,7 +156,7 @@ func (p *process) redisHook(owners *sync.Map) clienthook.Hook {
 	return func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
 		var args []string
 		for _, arg := range cmds[0].Args()[1:] {
-			args = append(args, label(sim.ArgText(arg)))
+			args = append(args, label(faultsim.ArgText(arg)))
 		}
 		for {
 			s, err := p.hold(ctx, describeCommand(cmds[0].Name(), args))
@@ -166,7 +166,7 @@ func (p *process) redisHook(owners *sync.Map) clienthook.Hook {
 			err = send(p.alive, cmds)
 			s.result <- label(describeReply(cmds[0], err))
 			if s.loseReply {
-				return clienthook.Fail(cmds, sim.ErrNoReply)
+				return clienthook.Fail(cmds, faultsim.ErrNoReply)
 			}
 			if !s.resend {
 				return err

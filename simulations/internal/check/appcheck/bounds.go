@@ -8,17 +8,6 @@ import (
 	"redislocklab/simulations/internal/support/i18n"
 )
 
-// Kinds is a set of kinds of faults.
-type Kinds = faults.Kinds
-
-// The kinds that the situations of the shop use.
-const (
-	Crash       = faults.KindCrash
-	LostRequest = faults.KindLostRequest
-	LostReply   = faults.KindLostReply
-	Failover    = faults.KindFailover
-)
-
 // Unlimited is a number of preemptions that no run reaches.
 const Unlimited = 1 << 30
 
@@ -28,7 +17,7 @@ type Bounds struct {
 	Delays      int // pauses until another process wakes up
 	MaxPause    time.Duration
 	Faults      int
-	Kinds       Kinds
+	Kinds       faults.Kinds
 	Preemptions int
 	TimeLimit   time.Duration // simulated time of one run, without its expiries
 	MaxSteps    int           // of all runs together

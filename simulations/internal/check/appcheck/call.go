@@ -10,7 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -81,7 +81,7 @@ func (c *call) make(ctx context.Context) error {
 }
 
 // awaitTurn returns what YieldCall does. If the process crashes meanwhile, it does not return, and Ended aborts the call.
-func (c *call) awaitTurn(ctx context.Context, token *sim.RunToken) (fault faults.ID, made bool) {
+func (c *call) awaitTurn(ctx context.Context, token *faultsim.RunToken) (fault faults.ID, made bool) {
 	p := c.process
 	p.x.mu.Lock()
 	p.waitingCalls = append(p.waitingCalls, c)
@@ -111,7 +111,7 @@ func (c *call) takeEffect() error {
 }
 
 // Ended tells the fakes of a crash, at whichever step it happens.
-func (r *recorder) Ended(ended *sim.Process) {
+func (r *recorder) Ended(ended *faultsim.Process) {
 	x := r.x
 	if x.phase.Load() != running {
 		return

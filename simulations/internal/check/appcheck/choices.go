@@ -6,7 +6,7 @@ import (
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/check/search"
 	"redislocklab/simulations/internal/model/faults"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // The simplest run has no fault, and if possible no expiry: a bug that needs neither happens far more often.
@@ -76,12 +76,12 @@ func (x *execution) choicesOf(p *process) (choices []search.Choice) {
 	return choices
 }
 
-func (x *execution) mayInject(kind Kinds) bool {
+func (x *execution) mayInject(kind faults.Kinds) bool {
 	return len(x.history.faults) < x.bounds.Faults && x.bounds.Kinds&kind != 0
 }
 
 // applies reports whether a fault can happen at a step of a program that has begun.
-func applies(where faults.Where, step *sim.Step) bool {
+func applies(where faults.Where, step *faultsim.Step) bool {
 	switch where {
 	case faults.AnyStep:
 		return true
@@ -92,7 +92,7 @@ func applies(where faults.Where, step *sim.Step) bool {
 	case faults.ResendableCommand:
 		return step.Resendable
 	case faults.LastingCommand:
-		return step.IsCommand && sim.MayBeLate(step.Point) && !step.Process.Exposed()
+		return step.IsCommand && faultsim.MayBeLate(step.Point) && !step.Process.Exposed()
 	case faults.FirstStep:
 		return false
 	}

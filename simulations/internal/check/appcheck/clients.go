@@ -5,14 +5,14 @@ import (
 	"context"
 	"runtime"
 
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
 // callerOf returns the process that uses a client of the owner. That is another one if the client is in a package
 // variable. It refuses the client of an earlier run.
-func (x *execution) callerOf(ctx context.Context, owner *sim.Process) *sim.Process {
+func (x *execution) callerOf(ctx context.Context, owner *faultsim.Process) *faultsim.Process {
 	caller, known := ctx.Value(processKey{}).(*process)
 	switch {
 	case known && caller.Process == owner:
@@ -59,7 +59,7 @@ func (x *execution) processOrParent() *process {
 // hookGuard is a redis.Limiter that finds commands that bypass a process's hook and so would not count as steps.
 type hookGuard struct {
 	x *execution
-	p *sim.Process
+	p *faultsim.Process
 }
 
 func (g hookGuard) Allow() error {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/schedule"
+	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
@@ -57,7 +58,7 @@ func TestReplayAfterTheDeadlineRunsOnce(t *testing.T) {
 }
 
 func TestShortSampleTriesEnoughRuns(t *testing.T) {
-	bounds := sampling(within(1, Crash), time.Nanosecond)
+	bounds := sampling(within(1, faults.KindCrash), time.Nanosecond)
 	require.Equal(t, MinSampleRuns, explore(t, processes(takesSteps(2), takesSteps(2)), bounds).Runs)
 
 	e := newExploration(t, processes(takesSteps(2), takesSteps(2)), bounds, facts{})

@@ -1,5 +1,5 @@
 // Package appcheck checks an application: it runs the user's processes with every schedule, and the user's assertions
-// decide. It knows nothing about locks. Package search keeps the schedules that are still to be tried, package sim runs
+// decide. It knows nothing about locks. Package search keeps the schedules that are still to be tried, package faultsim runs
 // the processes, and package locktest is what users call.
 //
 // # One run

@@ -10,7 +10,7 @@ import (
 	"redislocklab/simulations/internal/check/search"
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/simulator/embedded"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -43,7 +43,7 @@ type execution struct {
 	precautions precautions
 	bounds      Bounds
 
-	runtime   *sim.Runtime
+	runtime   *faultsim.Runtime
 	server    *embedded.Server
 	processes []*process
 	test      userTest

@@ -10,7 +10,7 @@ import (
 	"redislocklab/simulations/internal/support/i18n"
 )
 
-// Two faults leave state behind in a run: a call that takes effect late, and a failover. Package sim injects the others.
+// Two faults leave state behind in a run: a call that takes effect late, and a failover. Package faultsim injects the others.
 
 // A late effect cannot stay away for ever, because processes may wait or poll for it.
 const (

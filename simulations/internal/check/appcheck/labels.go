@@ -9,23 +9,23 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // labels maps each random word to the process that has sent it first: "A's". Other values are shown as they are.
 type labels map[string]string
 
-func (l labels) Register(p *sim.Process, cmd redis.Cmder) {
+func (l labels) Register(p *faultsim.Process, cmd redis.Cmder) {
 	args := cmd.Args()[1:]
 	if strings.HasPrefix(cmd.Name(), "eval") && len(args) > 0 {
 		args = args[1:] // without the script
 	}
 	for _, arg := range args {
-		l.register(p, sim.ArgText(arg))
+		l.register(p, faultsim.ArgText(arg))
 	}
 }
 
-func (l labels) register(p *sim.Process, value string) {
+func (l labels) register(p *faultsim.Process, value string) {
 	for word := range strings.FieldsFuncSeq(value, separatesWords) {
 		if l[word] == "" && looksRandom(word) {
 			l[word] = p.Name + "'s"
@@ -34,7 +34,7 @@ func (l labels) register(p *sim.Process, value string) {
 }
 
 // labelLost labels the arguments of a command that has not reached Redis, and was therefore not registered.
-func (l labels) labelLost(p *sim.Process, c trace.Command) {
+func (l labels) labelLost(p *faultsim.Process, c trace.Command) {
 	for i, arg := range c.Args {
 		if isScript := i == 0 && strings.HasPrefix(c.Name, "eval"); !isScript {
 			l.register(p, arg)
@@ -50,10 +50,10 @@ func (l labels) labelLost(p *sim.Process, c trace.Command) {
 func (labels) SortKey(cmd redis.Cmder) string {
 	var text strings.Builder
 	for _, arg := range cmd.Args() {
-		text.WriteString(withoutRandomWords(sim.ArgText(arg)) + " ")
+		text.WriteString(withoutRandomWords(faultsim.ArgText(arg)) + " ")
 	}
 	if cmd.Name() == "evalsha" && len(cmd.Args()) > 1 { // the SHA-1 only looks random
-		text.WriteString(sim.ArgText(cmd.Args()[1]))
+		text.WriteString(faultsim.ArgText(cmd.Args()[1]))
 	}
 	return text.String()
 }
@@ -81,7 +81,7 @@ func (l labels) Argument(value string) string {
 }
 
 func (l labels) Reply(cmd redis.Cmder, value string) string {
-	if value == sim.OtherReply {
+	if value == faultsim.OtherReply {
 		if val := reflect.ValueOf(cmd).MethodByName("Val"); val.IsValid() { // each type of command has its own
 			value = fmt.Sprint(val.Call(nil)[0])
 		}

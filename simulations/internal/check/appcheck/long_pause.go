@@ -6,7 +6,7 @@ import (
 
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/check/search"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // This file has the two long pauses, apart from an expiry: a hold, and a pause of the whole length.
@@ -17,7 +17,7 @@ import (
 
 // hold is the last hold of a run.
 type hold struct {
-	held  [sim.MaxProcesses]bool
+	held  [faultsim.MaxProcesses]bool
 	until time.Duration
 	after int // steps of the run
 }

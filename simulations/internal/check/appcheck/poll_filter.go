@@ -6,7 +6,7 @@ import (
 
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/check/search"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // A poll is idle if it repeats a command, gets the same reply, and changes nothing in Redis. Until something changes, the
@@ -104,7 +104,7 @@ func (f *pollFilter) onlyStep() string {
 // expectsIdlePoll reports whether all steps of a process are likely to be idle polls. After one idle poll in a pause,
 // any repeated command is, because the pause could have ended before that poll.
 func (f *pollFilter) expectsIdlePoll(p *process) bool {
-	isNew := func(step *sim.Step) bool {
+	isNew := func(step *faultsim.Step) bool {
 		if f.pauseHadPoll {
 			return !p.sentBefore(step)
 		}
@@ -114,7 +114,7 @@ func (f *pollFilter) expectsIdlePoll(p *process) bool {
 }
 
 // sentBefore reports whether a step is a command that the process has sent before.
-func (p *process) sentBefore(step *sim.Step) bool {
+func (p *process) sentBefore(step *faultsim.Step) bool {
 	return step.IsCommand && !p.Paused() && p.polls[pollName(step)].instants > 0
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // A process can wake up any number of times. A pause can end at each of its first wake-ups. After these, it does not
@@ -110,7 +110,7 @@ type poll struct {
 }
 
 // pollName omits the values of a command, which can differ in each attempt.
-func pollName(step *sim.Step) string {
+func pollName(step *faultsim.Step) string {
 	if step.IsCommand {
 		return step.Point + step.FirstArg
 	}
@@ -118,7 +118,7 @@ func pollName(step *sim.Step) string {
 }
 
 // count is called before a step, and returns its pollName.
-func (ps polls) count(step *sim.Step) string {
+func (ps polls) count(step *faultsim.Step) string {
 	name := pollName(step)
 	if before := ps[name]; before.instants == 0 || before.last != step.Since {
 		before.instants, before.last = before.instants+1, step.Since

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
@@ -173,8 +173,8 @@ func setSeed(seed int64) {
 // rank orders the steps that look the same and arrive together, so that "A2" is the same goroutine in every run. The
 // goroutine of the step calls it. Its code counts first, and then the age of its parent and its own age, as far as
 // their numbers show it. That takes time, so it begins when a run has had such steps.
-func (x *execution) rank(s *sim.Step) []uint64 {
-	rank := []uint64{uint64(sim.MaxProcesses - s.Process.Index)}
+func (x *execution) rank(s *faultsim.Step) []uint64 {
+	rank := []uint64{uint64(faultsim.MaxProcesses - s.Process.Index)}
 	if !x.precautions.ranked || !s.Schedulable {
 		return rank
 	}

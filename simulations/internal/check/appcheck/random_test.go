@@ -41,7 +41,7 @@ func leasesAndSleeps(ctx context.Context, client *redis.Client) {
 }
 
 func TestRandomRunsRepeatAndStayWithinTheBounds(t *testing.T) {
-	bounds := within(1, Crash)
+	bounds := within(1, faults.KindCrash)
 	bounds.Preemptions = 3
 	schedules := func() (all []string) {
 		runs, _ := randomRuns(t, 100, processes(leasesAndSleeps, leasesAndSleeps, leasesAndSleeps), bounds)
@@ -71,7 +71,7 @@ func TestRandomFailureIsSimplified(t *testing.T) {
 		{"an expired lease", withStage3(sell), 1},
 	} {
 		for noise := range testlevel.Choose(1, 8) { // this gives each test other random runs
-			bounds := within(3, LostRequest)
+			bounds := within(3, faults.KindLostRequest)
 			bounds.Faults, bounds.Preemptions = 3, Unlimited
 			program := lastTicket(3, func(ctx context.Context, client *redis.Client, db *database) {
 				for range noise {
@@ -162,7 +162,7 @@ func TestRandomRunsLeaveTheSearchAlone(t *testing.T) {
 }
 
 func TestRandomRunsHaveLateFaults(t *testing.T) {
-	runs, _ := randomRuns(t, 120, processes(takesSteps(200)), within(0, Crash))
+	runs, _ := randomRuns(t, 120, processes(takesSteps(200)), within(0, faults.KindCrash))
 	require.True(t, slices.ContainsFunc(runs, func(x *execution) bool { return x.history.faultAt > 150 }))
 }
 

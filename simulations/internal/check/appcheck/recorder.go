@@ -6,14 +6,14 @@ import (
 
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
 // recorder writes the trace of a run. Only the goroutine that the runtime has resumed calls it, except for setResult.
 type recorder struct {
-	sim.NoMonitor
+	faultsim.NoMonitor
 	x      *execution
 	labels labels
 	trace  trace.Trace
@@ -28,18 +28,20 @@ func newRecorder(x *execution) *recorder {
 	return &recorder{x: x, labels: labels{}, trace: make(trace.Trace, 0, 16)}
 }
 
-func (r *recorder) Record(p *sim.Process, e trace.Event) { r.RecordEarlier(r.x.runtime.Now(), p, e) }
+func (r *recorder) Record(p *faultsim.Process, e trace.Event) {
+	r.RecordEarlier(r.x.runtime.Now(), p, e)
+}
 
-func (r *recorder) Executed(p *sim.Process, e trace.Event) {
+func (r *recorder) Executed(p *faultsim.Process, e trace.Event) {
 	r.Record(p, e)
 	if r.x.test.afterCommand != nil && r.x.phase.Load() == running {
 		r.x.test.afterCommand(p.Name, e.Command, r.x.server)
 	}
 }
 
-func (r *recorder) ExecutedLate(p *sim.Process, e trace.Event) { r.Executed(p, e) }
+func (r *recorder) ExecutedLate(p *faultsim.Process, e trace.Event) { r.Executed(p, e) }
 
-func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
+func (r *recorder) RecordEarlier(at time.Duration, p *faultsim.Process, e trace.Event) {
 	if e.Kind == trace.NotSent {
 		r.x.background.lastUnsent = at
 	}
@@ -66,7 +68,7 @@ func (r *recorder) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event
 }
 
 // note records the line of Note. The fakes learn of a crash before the trace does, so their notes wait for it.
-func (r *recorder) note(p *sim.Process, text string) {
+func (r *recorder) note(p *faultsim.Process, text string) {
 	e := trace.Event{At: r.x.runtime.Now(), Kind: trace.Stepped, Actor: p.Name, Call: text}
 	switch {
 	case r.x.phase.Load() != running:
@@ -90,7 +92,7 @@ func (r *recorder) Idle() {
 }
 
 // Sends shows a command as an event of its own only if Redis blocks it.
-func (r *recorder) Sends(p *sim.Process, e trace.Event) (answered func()) {
+func (r *recorder) Sends(p *faultsim.Process, e trace.Event) (answered func()) {
 	at := len(r.trace)
 	r.Record(p, e)
 	return func() {
@@ -159,7 +161,7 @@ func (r *recorder) withSources() trace.Trace {
 			e.Source = commandLine(stacktrace.Callers(e.Callers[:]), nil)
 		}
 	}
-	sim.NameScripts(r.trace)
+	faultsim.NameScripts(r.trace)
 	return withoutLateStarts(r.trace)
 }
 

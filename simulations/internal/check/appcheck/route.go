@@ -7,7 +7,7 @@ import (
 
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/check/search"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // A schedule loses its meaning when one of its steps is removed, because all later letters then refer to other steps.
@@ -52,7 +52,7 @@ type router struct {
 	cost   int            // of the faults and pauses so far
 	last   place          // of the latest step
 
-	headSteps [sim.MaxProcesses]int // that each process has taken of its head start
+	headSteps [faultsim.MaxProcesses]int // that each process has taken of its head start
 }
 
 func newRouter(x *execution, r route) router {

@@ -16,7 +16,7 @@ import (
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/simulator/embedded"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -39,7 +39,7 @@ type userTest struct {
 
 // process is a function of the user that the runtime runs.
 type process struct {
-	*sim.Process
+	*faultsim.Process
 	x            *execution
 	main         func(context.Context, *redis.Client)
 	goroutine    atomic.Value // the number of the goroutine that runs main
@@ -54,7 +54,7 @@ type process struct {
 // Process adds a process, which starts in Wait.
 func (r *Run) Process(main func(ctx context.Context, client *redis.Client)) {
 	x := r.x
-	if main == nil || x.phase.Load() != settingUp || len(x.processes) == sim.MaxProcesses {
+	if main == nil || x.phase.Load() != settingUp || len(x.processes) == faultsim.MaxProcesses {
 		x.refuse(i18n.Errorf(wrongCalls))
 	}
 	p, err := x.runtime.AddProcess()
@@ -137,7 +137,7 @@ func (x *execution) runProgram(program Program) {
 	everExplored.Store(true)
 
 	x.server = embedded.NewOrdered()
-	x.runtime = sim.New(sim.Config{
+	x.runtime = faultsim.New(faultsim.Config{
 		Clock: clock{}, Start: time.Now(), Driver: driver{x.recorder}, Observer: x.recorder, Labels: x.recorder.labels, FreezeCrashed: true,
 		RecordUnsent: true,
 		ResendIsStep: true,
@@ -169,7 +169,7 @@ func (x *execution) runProgram(program Program) {
 	x.runtime.Close()
 }
 
-func (p *process) run(token *sim.RunToken) {
+func (p *process) run(token *faultsim.RunToken) {
 	p.goroutine.Store(stacktrace.CurrentGoroutine())
 	token.Release()
 	defer token.YieldReturn()
@@ -220,9 +220,9 @@ func (x *execution) failed() bool {
 // driver leaves every command and every call of Step to the schedule.
 type driver struct{ recorder *recorder }
 
-func (driver) AutoResume(s *sim.Step) bool            { return !s.Schedulable || s.Cancelled }
+func (driver) AutoResume(s *faultsim.Step) bool       { return !s.Schedulable || s.Cancelled }
 func (driver) ReplyTimeout(redis.Cmder) time.Duration { return 0 }
-func (driver) Waits(*sim.Process) bool                { return false }
+func (driver) Waits(*faultsim.Process) bool           { return false }
 
 // A process that gets the same reply to the same command again and again waits for another one without a sleep.
 const (
@@ -230,7 +230,7 @@ const (
 	spinDelay      = 100 * time.Millisecond
 )
 
-func (d driver) ReplyDelay(p *sim.Process, _ time.Duration) time.Duration {
+func (d driver) ReplyDelay(p *faultsim.Process, _ time.Duration) time.Duration {
 	if d.recorder.repetitions(p.Name) > maxRepetitions {
 		return spinDelay
 	}
@@ -244,5 +244,5 @@ func (clock) Scaled(d time.Duration) time.Duration     { return d }
 func (clock) After(now, d time.Duration) time.Duration { return now + d }
 func (clock) Slack() time.Duration                     { return 0 }
 func (clock) Rest() time.Duration                      { return time.Minute }
-func (clock) Still(func() sim.Activity)                { synctest.Wait() }
+func (clock) Still(func() faultsim.Activity)           { synctest.Wait() }
 func (clock) Touch()                                   {}

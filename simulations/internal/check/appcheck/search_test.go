@@ -11,6 +11,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
@@ -64,7 +65,7 @@ func TestPreemptionsRiseStepByStep(t *testing.T) {
 		kinds    Kinds
 	}{
 		"steps":   {processes(takesSteps(3), takesSteps(3)), 0, 0},
-		"faults":  {processes(takesSteps(3), takesSteps(2)), 0, Crash},
+		"faults":  {processes(takesSteps(3), takesSteps(2)), 0, faults.KindCrash},
 		"polling": {processes(polls, polls), 0, 0},
 		"expiry":  {processes(leases, leases), 1, 0},
 	} {

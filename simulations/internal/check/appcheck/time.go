@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -143,7 +143,7 @@ func (t *timekeeper) noteTouchedKeys(command string, args []string) {
 
 // deadline is that of a context which a step of the run has had.
 type deadline struct {
-	process *sim.Process
+	process *faultsim.Process
 	ctx     context.Context
 	at      time.Duration
 }
@@ -163,7 +163,7 @@ func (t *timekeeper) noteDeadlines() {
 }
 
 // deadlineOf returns when the context of a step ends, if that is still to come.
-func (t *timekeeper) deadlineOf(step *sim.Step) (at time.Duration, has bool) {
+func (t *timekeeper) deadlineOf(step *faultsim.Step) (at time.Duration, has bool) {
 	ctx := step.CallerContext()
 	if ctx == nil || ctx.Err() != nil {
 		return 0, false

@@ -15,14 +15,14 @@ import (
 	"redislocklab/simulations/internal/check/search"
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
 // A step can go in other ways without any fault. Package schedule lists these variants.
 
 // variants returns the variants of a step with this name.
-func (p *process) variants(step *sim.Step, name string) (choices []search.Choice) {
+func (p *process) variants(step *faultsim.Step, name string) (choices []search.Choice) {
 	x := p.x
 	// The client looks at the context just before it sends. The plain step is the case that it had done so in time.
 	if contextError(step) != nil {
@@ -39,7 +39,7 @@ func (p *process) variants(step *sim.Step, name string) (choices []search.Choice
 }
 
 // contextError returns why the context of a command or a Call has ended; nil: it has not, or this is another step.
-func contextError(step *sim.Step) error {
+func contextError(step *faultsim.Step) error {
 	checksContext := step.IsCommand || step.IsCall
 	if step.Context == nil || !checksContext || step.Reserved {
 		return nil
@@ -48,14 +48,14 @@ func contextError(step *sim.Step) error {
 }
 
 // explainLateStep adds to the pause of a process why a step is sent after its deadline.
-func (p *process) explainLateStep(step *sim.Step, fault faults.ID) {
+func (p *process) explainLateStep(step *faultsim.Step, fault faults.ID) {
 	if p.pause != nil && !step.Cancelled && fault != faults.Crash && errors.Is(contextError(step), context.DeadlineExceeded) {
 		p.x.recorder.trace[p.pause.event].Call = trace.ContextCheck
 	}
 }
 
 // pointOf tells steps apart without their values, which can differ in each run.
-func pointOf(step *sim.Step) string {
+func pointOf(step *faultsim.Step) string {
 	if strings.HasPrefix(step.Point, "eval") {
 		return step.FirstArg
 	}

@@ -42,7 +42,7 @@ const (
 )
 
 // General rules use whole seconds, because some locks round their leases, and generous limits, because some
-// locks poll. Package judge checks how long a waiter may take.
+// locks poll. Package oracle checks how long a waiter may take.
 const (
 	longLease  = 10 * time.Second
 	briefLease = time.Second

@@ -59,7 +59,7 @@ func TestDelaysAreOfferedOnlyWhereTheyMatter(t *testing.T) {
 		{5, "ABB", ""},
 		{5, "ABBt", "Al Ao Az"},
 	} {
-		at, err := ReplayPosition(t, simulations.Stages()[test.stage-1], Bounds{Faults: 1, OnlyFaults: faults.Delays.Letters()}, test.schedule)
+		at, err := NewReplayer(simulations.Stages()[test.stage-1]).Position(t, Bounds{Faults: 1, OnlyFaults: faults.Delays.Letters()}, test.schedule)
 		require.NoError(t, err)
 		var delays []string
 		for _, step := range at.Steps {

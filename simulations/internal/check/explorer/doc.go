@@ -39,13 +39,13 @@
 // What no lock can prevent is not a violation:
 //
 //   - A paused holder is not told of a loss, and another process may enter (Excuses in world/steps.go).
-//   - If a waiter crashes after it was woken, the others may wait for one TTL (maxFree in judge/handoff.go).
+//   - If a waiter crashes after it was woken, the others may wait for one TTL (maxFree in oracle/handoff.go).
 //   - If the last request of a process was lost, its key may stay, unless it calls the lock again (LostOne in
-//     judge/holder.go).
+//     oracle/holder.go).
 //   - If the last command or reply of a holder was late or lost, it may be told of a loss too early (Delayed there).
-//   - A request that arrives late may leave a key for one TTL (ExecutedLate in judge/calls.go).
+//   - A request that arrives late may leave a key for one TTL (ExecutedLate in oracle/calls.go).
 //   - A waiter that was paused or awaited a reply may give up after its timeout, but must not report success then
-//     (judge/calls.go).
+//     (oracle/calls.go).
 //
 // # One exploration
 //
@@ -75,7 +75,7 @@
 // process has sent and received the same in two runs, equally long ago, its variables, goroutines and timers are the same
 // in both. So if two runs have the same state, only one has to be continued.
 //
-// A state has these parts, which world/state.go, internal/sim/history.go, State in judge/steps.go and publicState in
+// A state has these parts, which world/state.go, faultsim/history.go, State in oracle/steps.go and publicState in
 // state.go compute:
 //
 //   - All keys, with their values and remaining TTLs, because every reply depends on them.
@@ -153,11 +153,11 @@
 // # After a change
 //
 // If a promise depends on something that neither the keys nor the history of a process show, add it to State in
-// judge/steps.go, or to publicState if it belongs to one process. Also add a new field of publicState to its appendTo and to
+// oracle/steps.go, or to publicState if it belongs to one process. Also add a new field of publicState to its appendTo and to
 // transitionKey, and to worldView if the enabled steps depend on it.
 //
-// If a process can get information in a new way, add it to the history in internal/sim/history.go. If another process can
-// notice a command without a key, count it in Interactions (internal/sim/take.go).
+// If a process can get information in a new way, add it to the history in faultsim/history.go. If another process can
+// notice a command without a key, count it in Interactions (faultsim/take.go).
 //
 // Then compare explorations with and without reductions:
 //

@@ -5,7 +5,7 @@ import (
 
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/model/faults"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/world"
 )
 
@@ -30,7 +30,7 @@ func (b Bounds) allows(f faults.Fault) bool {
 func applies(where faults.Where, a world.ProcessView, step string) bool {
 	switch where {
 	case faults.LastingCommand:
-		return sim.MayBeLate(step) && !a.Exposed
+		return faultsim.MayBeLate(step) && !a.Exposed
 	case faults.FirstStep:
 		return notStarted(a)
 	}
@@ -45,7 +45,7 @@ func (x *execution) makesDifference(fault faults.ID, a world.ProcessView, step s
 	}
 	switch fault {
 	case faults.TimeOut: // for a lock without timers it is a lost reply and a pause, and so it is for a read
-		return (x.lock.Waits || x.lock.Renews) && sim.MayBeLate(step)
+		return (x.lock.Waits || x.lock.Renews) && faultsim.MayBeLate(step)
 	case faults.SlowReply: // outside the critical section, the process waits for the reply as if it were paused
 		return a.Inside
 	case faults.LateSubscription: // it matters only if the process has to wait
@@ -66,7 +66,7 @@ func (x *execution) take(process, nth int, fault faults.ID) {
 	if fault == faults.SlowReply && x.view.Actors[process].Steps[nth] == world.Write {
 		x.slowRenewal(process)
 		x.faultsUsed++
-	} else if x.Take(process, nth, world.Fault(fault)) && fault != faults.None {
+	} else if x.Take(process, nth, fault) && fault != faults.None {
 		x.faultsUsed++
 	}
 }
@@ -77,7 +77,7 @@ func (x *execution) slowRenewal(process int) {
 	x.lastProcess = ""
 	x.advance(false)
 	if a := x.view.Actors[process]; x.Broken() == nil && a.Inside && a.Steps[0] != world.Write {
-		x.Take(process, 0, world.Fault(faults.SlowReply))
+		x.Take(process, 0, faults.SlowReply)
 	}
 }
 

@@ -16,7 +16,7 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// Package internal/schedule defines the notation. The schedule of a lock has one kind of tick, and no failover.
+// Package schedule defines the notation. The schedule of a lock has one kind of tick, and no failover.
 const tick = schedule.Tick
 
 var lockSchedule = regexp.MustCompile(`^([A-D][2-9]?[` + schedule.FaultLetters + `]?|t|x[2-9]?)*$`)
@@ -70,12 +70,6 @@ type Position struct {
 	World          world.View // zero: the lock could not be executed
 	Expiries       int        // used so far
 	Faults         int
-}
-
-// ReplayPosition is TryReplay that respects all bounds, and also returns the steps that are enabled afterwards.
-func ReplayPosition(t *testing.T, subject locks.Subject, bounds Bounds, schedule string) (at Position, err error) {
-	t.Helper()
-	return NewReplayer(subject).Position(t, bounds, schedule)
 }
 
 // Replayer replays many schedules of one lock. It runs the preflight checks only once, because they take longer than a

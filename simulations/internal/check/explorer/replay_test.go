@@ -27,7 +27,7 @@ func TestReplayerEqualsSingleReplays(t *testing.T) {
 		bounds := Bounds{Faults: 1}
 		for i, schedule := range []string{"A", "AB", "Ar", "AAAAAAAAAAAA", "AtB", "A"} {
 			created = 0
-			want, wantErr := ReplayPosition(t, stage, bounds, schedule)
+			want, wantErr := NewReplayer(stage).Position(t, bounds, schedule)
 			got, err := replayer.Position(t, bounds, schedule)
 			require.Equal(t, wantErr, err, "%s %s", stage.Name, schedule)
 			require.Equal(t, want.String(), got.String())
@@ -78,6 +78,6 @@ func TestPausedProcessResumesAtOnceOnlyIfNothingElseCanHappen(t *testing.T) {
 	require.ErrorContains(t, err, "step 2", "B can start")
 	_, err = TryReplay(t, stage, Bounds{}, "BcAsAt")
 	require.ErrorContains(t, err, "step 4", "no limit on expiries allows both of the last steps")
-	_, err = ReplayPosition(t, stage, Bounds{Faults: 2}, "BcAsA")
+	_, err = NewReplayer(stage).Position(t, Bounds{Faults: 2}, "BcAsA")
 	require.ErrorContains(t, err, "step 3", "the lease can still expire")
 }

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/check/search"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/simulator/world"
 )
 
@@ -46,7 +46,7 @@ type publicState struct {
 	piped                        bool   // a pipeline is being executed
 	exposed                      bool   // it waits in Redis, or is between WATCH and EXEC
 	commands, writes             int8   // enabled
-	mayBeLate                    uint16 // a bit for each of these commands: see sim.MayBeLate
+	mayBeLate                    uint16 // a bit for each of these commands: see faultsim.MayBeLate
 	awaits                       int8   // replies
 }
 
@@ -84,7 +84,7 @@ func (x *execution) publicState(a world.ProcessView, owns bool) (p publicState) 
 			p.writes++
 			continue
 		}
-		if sim.MayBeLate(step) {
+		if faultsim.MayBeLate(step) {
 			p.mayBeLate |= 1 << p.commands
 		}
 		p.commands++

@@ -8,8 +8,8 @@ import (
 
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/internal/support/i18n"
@@ -157,7 +157,7 @@ func (c *checks) detectRounding() (next bool) {
 
 // checkSilence checks that a released lock sends nothing more. One that can be waited for may still have a waiter.
 func (c *checks) checkSilence() (next bool) {
-	if late := c.idleEvents(); !c.seen.Waits && sim.SendsForLock(late, "order", c.subject.KeyOf("order")) {
+	if late := c.idleEvents(); !c.seen.Waits && faultsim.SendsForLock(late, "order", c.subject.KeyOf("order")) {
 		c.unsound(cause.SendsAfterRelease, i18n.Text("the lock still sends commands after its release"))
 	}
 	return false
@@ -169,7 +169,7 @@ func (c *checks) checkRefusal() {
 	c.tryLock(c.B, world.TTL)
 	c.unlock(c.A)
 	late := slices.DeleteFunc(slices.Clone(c.idleEvents()), func(e trace.Event) bool { return e.Actor != c.B.Name })
-	if !c.entered(c.B) && sim.SendsForLock(late, "order", c.subject.KeyOf("order")) {
+	if !c.entered(c.B) && faultsim.SendsForLock(late, "order", c.subject.KeyOf("order")) {
 		c.unsound(cause.SendsAfterRelease, i18n.Text("the lock still sends commands after TryLock was refused"))
 	}
 }

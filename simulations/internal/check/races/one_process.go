@@ -10,11 +10,11 @@ import (
 // lock of another one.
 var oneProcess = Race{
 	Scenario: world.Scenario{
-		Name:       "one-process",
-		What:       i18n.Mark("two goroutines each have a lock object"),
-		About:      oracle.OwnerOnly,
-		OneProcess: true,
+		Name:  "one-process",
+		What:  i18n.Mark("two goroutines each have a lock object"),
+		About: oracle.OwnerOnly,
 	},
-	Solution: "2",
-	Calls:    "Seq:a1.try,cut,a2.try,a1.unlock",
+	OneProcess: true,
+	Solution:   "2",
+	Calls:      "Seq:a1.try,cut,a2.try,a1.unlock",
 }

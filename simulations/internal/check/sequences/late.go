@@ -9,8 +9,8 @@ import (
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -22,19 +22,19 @@ type lateRequest struct {
 	callers *[32]uintptr
 }
 
-func writes(cmd redis.Cmder) bool { return sim.MayBeLate(cmd.Name()) }
+func writes(cmd redis.Cmder) bool { return faultsim.MayBeLate(cmd.Name()) }
 
 func isTransaction(cmds []redis.Cmder) bool { return cmds[len(cmds)-1].Name() == "exec" }
 
 // holdBack applies a fault that delays, and reports whether the request has failed to arrive. A transaction is only lost,
 // because its WATCH would end with its connection.
 func (r *run) holdBack(ctx context.Context, p *process, cmds []redis.Cmder, send clienthook.Send, callers *[32]uintptr) bool {
-	if !slices.ContainsFunc(cmds, writes) || sim.LacksScript(ctx, cmds, send) {
+	if !slices.ContainsFunc(cmds, writes) || faultsim.LacksScript(ctx, cmds, send) {
 		return false
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	timeout := min(sim.DefaultReadTimeout, r.lease/2)
+	timeout := min(faultsim.DefaultReadTimeout, r.lease/2)
 	if deadline, limited := ctx.Deadline(); limited && p.fault == resendRequest { // no client resends after the deadline
 		timeout = min(timeout, time.Until(deadline)/2)
 	}
@@ -46,7 +46,7 @@ func (r *run) holdBack(ctx context.Context, p *process, cmds []redis.Cmder, send
 	late := lateRequest{process: p, callers: callers}
 	for _, cmd := range cmds {
 		if writes(cmd) {
-			late.cmds = append(late.cmds, sim.CopyCommand(cmd))
+			late.cmds = append(late.cmds, faultsim.CopyCommand(cmd))
 		}
 	}
 	r.late = append(r.late, late)

@@ -12,8 +12,8 @@ import (
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/bubble"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
@@ -232,6 +232,6 @@ func (r *run) retriesForHeldLock(o *lockObject, waited time.Duration) bool {
 	held := o.name.owner != nil || !r.conventions.keyShows && len(r.server.Keys()) > 0
 	halfway := time.Since(r.began) - waited/2
 	return held && slices.ContainsFunc(r.log.entries, func(e entry) bool {
-		return e.Actor == o.process.name && e.At > halfway && sim.SendsForLock(trace.Trace{e.Event}, o.name.text, o.name.key)
+		return e.Actor == o.process.name && e.At > halfway && faultsim.SendsForLock(trace.Trace{e.Event}, o.name.text, o.name.key)
 	})
 }

@@ -10,7 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/clienthook"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -81,13 +81,13 @@ func (r *run) roundTrip(ctx context.Context, p *process, conn clienthook.Conn, c
 	defer r.wire.Unlock()
 	switch f := r.depart(p, cmds, callers); {
 	case f == loseRequests:
-		return conn.Fail(cmds, sim.ErrNoReply)
+		return conn.Fail(cmds, faultsim.ErrNoReply)
 	case f.delays() && r.holdBack(ctx, p, cmds, send, callers):
 		if f == resendRequest && clienthook.ReportsDisconnect(ctx) {
 			return clienthook.Fail(cmds, clienthook.ErrDisconnected)
 		}
 		if f == delayRequest || conn.Sticky() || isTransaction(cmds) || slices.ContainsFunc(cmds, redis.Cmder.NoRetry) {
-			return conn.Fail(cmds, sim.ErrNoReply)
+			return conn.Fail(cmds, faultsim.ErrNoReply)
 		}
 		r.locked(func() {
 			r.record(nil, trace.Event{Kind: trace.Stepped, Actor: p.name, Call: i18n.Mark("the client resends it")})
@@ -103,7 +103,7 @@ func (r *run) roundTrip(ctx context.Context, p *process, conn clienthook.Conn, c
 		return err
 	}
 	err := r.server.Carry(cmds, func() error {
-		if sim.WaitsForData(cmds[0].Name()) {
+		if faultsim.WaitsForData(cmds[0].Name()) {
 			r.wire.Unlock()
 			defer r.wire.Lock()
 		}
@@ -113,7 +113,7 @@ func (r *run) roundTrip(ctx context.Context, p *process, conn clienthook.Conn, c
 		return err
 	}
 	if r.arrive(p, cmds, err, callers) == loseReply {
-		return conn.Fail(cmds, sim.ErrNoReply)
+		return conn.Fail(cmds, faultsim.ErrNoReply)
 	}
 	return err
 }

@@ -13,8 +13,8 @@ import (
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/bubble"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 )
 
 // The methods of run in this file need its mutex.
@@ -113,7 +113,7 @@ func (r *run) recordResult(o *lockObject, m method, got result) {
 		return
 	case got.err == nil:
 		e.Kind, e.Command.Reply.Text = trace.Stepped, "false"
-	case errors.Is(got.err, sim.ErrNoReply):
+	case errors.Is(got.err, faultsim.ErrNoReply):
 		e.Error = trace.NoReply
 	case errors.Is(got.err, context.DeadlineExceeded):
 		e.Error = trace.GaveUp
@@ -135,9 +135,9 @@ func (r *run) recordCommands(p *process, kind trace.Kind, cmds []redis.Cmder, er
 			err = cmd.Err()
 		}
 		if kind == trace.Carried {
-			c.Reply = sim.TraceReply(cmd, err)
+			c.Reply = faultsim.TraceReply(cmd, err)
 			c.Reply.Text = r.log.label(c.Reply.Text)
-			c.Reply.Message = sim.LabelWords(c.Reply.Message, r.log.label)
+			c.Reply.Message = faultsim.LabelWords(c.Reply.Message, r.log.label)
 		}
 		commands = append(commands, c)
 	}
@@ -167,7 +167,7 @@ func (r *run) backgroundOf(p *process, commands []trace.Command) *lockName {
 func (r *run) describe(p *process, cmd redis.Cmder) trace.Command {
 	c := trace.Command{Name: cmd.Name()}
 	for i, arg := range cmd.Args()[1:] {
-		value := sim.ArgText(arg)
+		value := faultsim.ArgText(arg)
 		isKey := slices.ContainsFunc(r.names, func(n *lockName) bool { return strings.Contains(value, n.text) })
 		if i > 0 && !isKey && trace.MayBeToken(value) && r.log.tokens[value] == "" {
 			r.log.tokens[value] = p.name + "'s"
@@ -221,7 +221,7 @@ func (l *log) timeline(v violation) (tr trace.Trace, inserted time.Duration) {
 	for _, i := range slices.Sorted(maps.Keys(timeouts)) {
 		inserted += insertTimeout(tr[i:], timeouts[i])
 	}
-	sim.NameScripts(tr)
+	faultsim.NameScripts(tr)
 	return tr, inserted
 }
 

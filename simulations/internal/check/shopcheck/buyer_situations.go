@@ -3,7 +3,6 @@ package shopcheck
 import (
 	"time"
 
-	"redislocklab/simulations/internal/check/appcheck"
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -39,7 +38,7 @@ func retryAfterCommit() Situation {
 
 // lateClick returns a situation in which Ann clicks again just as her first request has done its work. With a
 // preemption, the second request can look for her ticket before the commit, and lock the stock after it.
-func lateClick(work time.Duration, kinds appcheck.Kinds) Situation {
+func lateClick(work time.Duration, kinds faults.Kinds) Situation {
 	requests := spaced(work, "Ann", "Ann")
 	requests[0].Works = work
 	bounds := timed(2*afterRecovery, kinds)
@@ -57,7 +56,7 @@ func slowClick() Situation {
 
 // errorClick breaks a handler that continues without its lock on the buyer after an error.
 func errorClick() Situation {
-	s := lateClick(20*time.Millisecond, appcheck.LostRequest|appcheck.LostReply)
+	s := lateClick(20*time.Millisecond, faults.KindLostRequest|faults.KindLostReply)
 	s.Name, s.Title = "error-click", i18n.Mark("a double click and a Redis error")
 	s.rules = rules{duplicate: i18n.Mark("Sell at most one ticket to each buyer, even if a command to Redis fails.")}
 	return s

@@ -51,7 +51,7 @@ func (e Exercise) FindSituation(name string) (Situation, error) {
 
 // timed returns bounds without preemptions, for requests whose times decide how they overlap. Handlers that poll for
 // seconds would otherwise have too many interleavings.
-func timed(limit time.Duration, kinds appcheck.Kinds) appcheck.Bounds {
+func timed(limit time.Duration, kinds faults.Kinds) appcheck.Bounds {
 	b := Within(0, kinds)
 	b.Preemptions, b.TimeLimit = 0, limit
 	return b
@@ -135,7 +135,7 @@ func redisError() Situation {
 	requests[0].Works = 20 * time.Millisecond
 	return Situation{
 		Name: "redis-error", Title: i18n.Mark("a Redis request or reply is lost"),
-		Stock: 1, Requests: requests, Bounds: timed(2*afterRecovery, appcheck.LostRequest|appcheck.LostReply),
+		Stock: 1, Requests: requests, Bounds: timed(2*afterRecovery, faults.KindLostRequest|faults.KindLostReply),
 	}
 }
 
@@ -144,7 +144,7 @@ func lostUnlock() Situation {
 	s := redisError()
 	s.Name, s.Title, s.Stock = "lost-unlock", i18n.Mark("a lost reply, and the next buyer"), 2
 	s.Requests[0].Works, s.Requests[1].Works = s.Requests[1].Arrives, 20*time.Millisecond
-	s.Bounds = timed(2*afterRecovery, appcheck.LostReply)
+	s.Bounds = timed(2*afterRecovery, faults.KindLostReply)
 	s.Bounds.Preemptions = 1
 	return s
 }
@@ -153,7 +153,7 @@ func lostUnlock() Situation {
 func crash() Situation {
 	return Situation{
 		Name: "crash", Title: i18n.Mark("a crash, and a buyer a minute later"),
-		Stock: 2, Requests: spaced(afterRecovery, "Ann", "Bob"), MinSales: 1, Bounds: timed(afterRecovery+slowSale, appcheck.Crash),
+		Stock: 2, Requests: spaced(afterRecovery, "Ann", "Bob"), MinSales: 1, Bounds: timed(afterRecovery+slowSale, faults.KindCrash),
 	}
 }
 
@@ -216,7 +216,7 @@ func deadHolder() Situation {
 	requests[1].Works = 20 * time.Millisecond
 	return Situation{
 		Name: "dead-holder", Title: i18n.Mark("2 buyers just after a crash"),
-		Stock: 2, Requests: requests, Bounds: timed(2*afterRecovery, appcheck.Crash),
+		Stock: 2, Requests: requests, Bounds: timed(2*afterRecovery, faults.KindCrash),
 	}
 }
 

@@ -48,13 +48,13 @@ func scheduledJob() *Application {
 			Run: instances{lags: three, work: slowReport, watch: oneMoreCall}.run, Bounds: timed(2*reportDeadline, 0),
 		}, {
 			Name: "crash", Title: i18n.Mark("1 of 2 instances crashes"),
-			Run: usual.run, Bounds: timed(2*reportDeadline, appcheck.Crash),
+			Run: usual.run, Bounds: timed(2*reportDeadline, faults.KindCrash),
 		}, {
 			Name: "failed-call", Title: i18n.Mark("Send or MarkDone returns an error"),
 			Run: usual.run, Bounds: timed(2*reportDeadline, faults.KindFailedCall),
 		}, {
 			Name: "redis-error", Title: i18n.Mark("a Redis request or reply is lost"),
-			Run: usual.run, Bounds: timed(2*reportDeadline, appcheck.LostRequest|appcheck.LostReply),
+			Run: usual.run, Bounds: timed(2*reportDeadline, faults.KindLostRequest|faults.KindLostReply),
 		}, {
 			Name: "send-outage", Title: i18n.Mark("Send fails for a minute"),
 			Run: instances{lags: two, work: time.Second, watch: oneMoreCall, sendDown: callOutage}.run, Bounds: timed(2*reportDeadline, 0),
@@ -69,7 +69,7 @@ func scheduledJob() *Application {
 			Name: "hour-fault", Title: i18n.Mark("a failure, and then the next hour"),
 			rules:  rules{unserved: i18n.Mark("A call or a command to Redis can fail. Send the report of each period within five minutes anyway.")},
 			Run:    instances{lags: three[:1], work: time.Second, firstMinute: 55}.run,
-			Bounds: timed(3*reportDeadline, faults.KindFailedCall|appcheck.LostRequest|appcheck.LostReply),
+			Bounds: timed(3*reportDeadline, faults.KindFailedCall|faults.KindLostRequest|faults.KindLostReply),
 		}, {
 			Name: "whole-hour", Title: i18n.Mark("calls until the end of the hour"),
 			Run: instances{lags: two, work: time.Second, watch: 59*time.Minute + 30*time.Second}.run, Bounds: timed(time.Hour+reportDeadline, 0),

@@ -8,6 +8,7 @@ import (
 
 	"redislocklab/simulations/internal/check/appcheck"
 	"redislocklab/simulations/internal/check/schedule"
+	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/embedded"
 	"redislocklab/simulations/internal/support/i18n"
@@ -16,7 +17,7 @@ import (
 // keepsLeases reports whether no pause or failover takes a lock from its holder. After one, the locks of stages 1 and 2
 // delete the next holder's key, which is no mistake of the handler.
 func (s Situation) keepsLeases(steps string) bool {
-	failsOver := s.Bounds.Faults > 0 && s.Bounds.Kinds&appcheck.Failover != 0
+	failsOver := s.Bounds.Faults > 0 && s.Bounds.Kinds&faults.KindFailover != 0
 	return s.Bounds.Expiries == 0 && !failsOver && !strings.ContainsAny(steps, schedule.Tick+schedule.Hold+schedule.Failover)
 }
 

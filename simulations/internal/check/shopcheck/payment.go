@@ -22,7 +22,7 @@ import (
 type Checkout = func(context.Context, *redis.Client, shop.Wallet, shop.Provider, shop.Payment) error
 
 func payment() *Application {
-	const failedCall, crash = faults.KindFailedCall, appcheck.Crash
+	const failedCall, crash = faults.KindFailedCall, faults.KindCrash
 	const day = 24 * time.Hour // the task states it
 	one := checkouts{funds: 100, orders: [][]string{{"41"}}}
 	again := checkouts{funds: 150, orders: [][]string{{"41", "41"}}}
@@ -37,7 +37,7 @@ func payment() *Application {
 	nextDay := checkouts{funds: 100, orders: one.orders, givesUp: true, comesBack: day}
 	lastClick := checkouts{funds: 100, orders: click.orders, givesUp: true}
 
-	within := func(kinds appcheck.Kinds) appcheck.Bounds { return timed(15*time.Minute, kinds) }
+	within := func(kinds faults.Kinds) appcheck.Bounds { return timed(15*time.Minute, kinds) }
 	overlap, twoFaults := within(0), within(failedCall|crash)
 	overlap.Preemptions, twoFaults.Faults = 2, 2
 	crashInOverlap := within(crash)
@@ -57,7 +57,7 @@ func payment() *Application {
 				rules: rules{unserved: answerAgain, overdue: answerAgain},
 				Run:   comesBack.run, Bounds: timed(afterRecovery+10*time.Second, crash),
 			},
-			one.situation("redis-error", i18n.Mark("a Redis request or reply is lost"), within(appcheck.LostRequest|appcheck.LostReply)),
+			one.situation("redis-error", i18n.Mark("a Redis request or reply is lost"), within(faults.KindLostRequest|faults.KindLostReply)),
 			{
 				Name: "redis-down", Title: i18n.Mark("Redis is down for a minute"),
 				rules: rules{wrongAnswer: i18n.Mark("Answer with nil if the order is paid, and with ErrNoFunds if the balance is too low. Commands to Redis can fail.")},

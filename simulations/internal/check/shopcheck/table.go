@@ -69,8 +69,8 @@ func Situations() []Situation {
 		{Name: "simultaneous", Title: i18n.Mark("simultaneous requests"), Stock: 1, Requests: both, MinSales: 1, Bounds: Within(0, 0)},
 		{Name: "slow", Title: i18n.Mark("slow work"), Stock: 1, Requests: slow, MinSales: 1, Bounds: Within(0, 0)},
 		{Name: "pause", Title: i18n.Mark("a long pause"), Stock: 1, Requests: both, Bounds: Within(1, 0), resends: true},
-		{Name: "crash", Title: i18n.Mark("a crash"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Crash)},
-		{Name: "failover", Title: i18n.Mark("a Redis failover"), Stock: 1, Requests: both, Bounds: Within(0, appcheck.Failover)},
+		{Name: "crash", Title: i18n.Mark("a crash"), Stock: 1, Requests: both, Bounds: Within(0, faults.KindCrash)},
+		{Name: "failover", Title: i18n.Mark("a Redis failover"), Stock: 1, Requests: both, Bounds: Within(0, faults.KindFailover)},
 		{Name: "commit", Title: i18n.Mark("a commit without a reply"), Stock: 1, Requests: both, Bounds: lateCommit},
 	}
 }
@@ -95,7 +95,7 @@ func Requests(buyers ...string) (requests []Request) {
 }
 
 // Within returns bounds with two preemptions, and with one fault if there are kinds.
-func Within(expiries int, kinds appcheck.Kinds) appcheck.Bounds {
+func Within(expiries int, kinds faults.Kinds) appcheck.Bounds {
 	b := appcheck.DefaultBounds()
 	b.Expiries, b.Delays, b.Preemptions, b.TimeLimit = expiries, 0, 2, time.Minute
 	b.TrustsSubscriptions = true // the shop is not about the inside of a lock
@@ -148,7 +148,7 @@ func ExploreCell(t *testing.T, h Handler, s Situation) (appcheck.Result, Mark, e
 	switch {
 	case err != nil:
 		return result, Right, err
-	case s.Bounds.Kinds == appcheck.Failover && !usesRedis:
+	case s.Bounds.Kinds == faults.KindFailover && !usesRedis:
 		return result, NotApplicable, nil
 	case result.Failure == "":
 		return result, Right, nil

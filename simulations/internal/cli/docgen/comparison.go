@@ -42,8 +42,8 @@ func purposes() [][]string {
 
 func demands() [][]string {
 	return [][]string{{
-		i18n.Text("Redis requirements"), "2.6.12", "7.0", i18n.Text("7.0, scripts"),
-		i18n.Text("6.0.6, scripts, one connection per waiter"), i18n.Text("the same, plus one command every third of the TTL"),
+		i18n.Text("Redis requirements"), "`SET`", "`SET … GET`", i18n.Text("the same, plus scripts"),
+		i18n.Text("scripts, one connection per waiter"), i18n.Text("the same, plus one command every third of the TTL"),
 	}, {
 		i18n.Text("The caller must"), i18n.Text("finish within the lease, and retry if the lock is busy"), i18n.Text("the same"), i18n.Text("the same"),
 		i18n.Text("finish within the lease"), i18n.Text("use `WithLock` and stop when cancelled"),

@@ -9,7 +9,8 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/internal/check/racespec"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -30,9 +31,9 @@ func TestComparisonsAreTranslated(t *testing.T) {
 
 // The table of races says what a failure costs. The judge must say the same about each run that breaks.
 func TestCostsAgreeWithTheJudge(t *testing.T) {
-	consequences := map[string]userlock.Consequence{
-		racespec.TwoHolders: userlock.TwoHolders, racespec.Blocked: userlock.Blocked,
-		racespec.BlockedForATTL: userlock.Delay, racespec.LateWait: userlock.Delay, racespec.WrongError: userlock.Delay,
+	consequences := map[string]conclusion.Consequence{
+		racespec.TwoHolders: conclusion.TwoHolders, racespec.Blocked: conclusion.Blocked,
+		racespec.BlockedForATTL: conclusion.Delay, racespec.LateWait: conclusion.Delay, racespec.WrongError: conclusion.Delay,
 	}
 	for _, lock := range slices.Concat(simulations.Stages(), articles.Subjects()) {
 		runner := simulations.NewRunner(lock)
@@ -43,12 +44,12 @@ func TestCostsAgreeWithTheJudge(t *testing.T) {
 				continue
 			}
 			cost := racespec.Races[race.Name].Cost
-			finding := userlock.Finding{Race: race.Name, Invariant: run.Violation.Invariant, Run: &run}
+			finding := findings.Finding{Race: race.Name, Invariant: run.Violation.Invariant, Run: &run}
 			want := consequences[cost]
 			if race.Name == racespec.Partition { // its run ends before the second holder enters
-				want = userlock.Unprotected
+				want = conclusion.Unprotected
 			}
-			require.Equal(t, want, finding.Consequence(), "%s on %s", race.Name, lock.Name)
+			require.Equal(t, want, conclusion.ConsequenceOf(finding), "%s on %s", race.Name, lock.Name)
 			require.Equal(t, cost == racespec.WrongError, run.Violation.Invariant == oracle.Honest)
 		}
 	}

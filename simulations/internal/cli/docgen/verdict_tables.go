@@ -10,7 +10,7 @@ import (
 	"redislocklab/simulations/articles"
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/internal/check/racespec"
-	"redislocklab/simulations/internal/cli/measured"
+	"redislocklab/simulations/internal/cli/peerverdicts"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/internal/support/i18n"
@@ -107,13 +107,13 @@ const (
 
 // article2Comparison is the table at the end of article 2, with the results of runs where a row can be measured.
 func (g *Generator) article2Comparison([]string) (string, error) {
-	libraries, err := measured.Read(g.Root)
+	libraries, err := peerverdicts.Read(g.Root)
 	if err != nil {
 		return "", err
 	}
 	redisson := libraries.Find(redissonColumn)
 	if redisson.Group == "" {
-		return "", fmt.Errorf("%s has no lock %q", measured.File, redissonColumn)
+		return "", fmt.Errorf("%s has no lock %q", peerverdicts.File, redissonColumn)
 	}
 	setnx, lua := g.articleLock("setnx-expire"), g.articleLock("lua-acquire")
 	cell := func(lock locks.Subject, races []string) string { return symbols[g.worstVerdict(lock, races)] }
@@ -156,13 +156,13 @@ func (g *Generator) articleLock(name string) locks.Subject {
 
 // libraryVerdicts is a table of the races on other libraries, as make peers has saved them. The argument names their group.
 func (g *Generator) libraryVerdicts(args []string) (string, error) {
-	libraries, err := measured.Read(g.Root)
+	libraries, err := peerverdicts.Read(g.Root)
 	if err != nil {
 		return "", err
 	}
-	libraries = slices.DeleteFunc(libraries, func(lock measured.Lock) bool { return lock.Group != args[0] })
+	libraries = slices.DeleteFunc(libraries, func(lock peerverdicts.Lock) bool { return lock.Group != args[0] })
 	if len(libraries) == 0 {
-		return "", fmt.Errorf("%s has no group %q", measured.File, args[0])
+		return "", fmt.Errorf("%s has no group %q", peerverdicts.File, args[0])
 	}
 	head := []string{i18n.Text("race")}
 	for _, lock := range libraries {
@@ -180,7 +180,7 @@ func (g *Generator) libraryVerdicts(args []string) (string, error) {
 }
 
 // savedCell shows the worst verdict of a library in some races.
-func savedCell(lock measured.Lock, races ...string) string {
+func savedCell(lock peerverdicts.Lock, races ...string) string {
 	has := func(v verdict.Verdict) bool {
 		return slices.ContainsFunc(races, func(race string) bool { return lock.Races[race] == v })
 	}

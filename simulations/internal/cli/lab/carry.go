@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/commands"
 )
@@ -62,7 +62,7 @@ func (l *Lab) refuseCarry(reason string) error {
 
 // copyLock copies the lock that solves one exercise to the next, unless the reader has worked on that one. The outcome
 // tells the reader in Markdown what has happened, even if there is an error.
-func (l *Lab) copyLock(from workshop.Exercise, solved userlock.Files, to workshop.Exercise) (outcome string, err error) {
+func (l *Lab) copyLock(from workshop.Exercise, solved findings.Files, to workshop.Exercise) (outcome string, err error) {
 	before, _ := to.ReaderFiles(l.Root) // Carry returns the error
 	err = from.Carry(l.Root, solved, to)
 	if errors.Is(err, workshop.ErrChanged) {

@@ -9,13 +9,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // files returns the learner's files in every exercise.
-func (l *learner) files() (all []userlock.Files) {
+func (l *learner) files() (all []findings.Files) {
 	for _, e := range workshop.All() {
 		files, err := e.ReaderFiles(l.Root)
 		require.NoError(l.T, err)

@@ -10,6 +10,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/course/workshop"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -64,7 +65,7 @@ func (l *Lab) pointToStage(e workshop.Exercise) string {
 }
 
 // compareQuality says whether the reader's code is as good as the answer, and if not, which races show it.
-func (l *Lab) compareQuality(e workshop.Exercise, files, answer userlock.Files) (string, error) {
+func (l *Lab) compareQuality(e workshop.Exercise, files, answer findings.Files) (string, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	judged, err := l.runWithProgress(ctx, e, workshop.Request{Files: files})
@@ -95,7 +96,7 @@ func (l *Lab) compareQuality(e workshop.Exercise, files, answer userlock.Files) 
 }
 
 // explainMissingGet says why a lock passes although its SET has no GET, unlike the answer's.
-func explainMissingGet(e workshop.Exercise, files, answer userlock.Files) string {
+func explainMissingGet(e workshop.Exercise, files, answer findings.Files) string {
 	get := []byte(`"GET"`)
 	if e.Short || bytes.Contains(files["lock.go"], get) || !bytes.Contains(answer["lock.go"], get) {
 		return ""
@@ -115,7 +116,7 @@ type comparison struct {
 	answerFile    string
 }
 
-func (l *Lab) newComparison(e workshop.Exercise, files, answerFiles userlock.Files) (comparison, error) {
+func (l *Lab) newComparison(e workshop.Exercise, files, answerFiles findings.Files) (comparison, error) {
 	starterFiles, err := e.Starter(l.Root)
 	if err != nil {
 		return comparison{}, err

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/sourcecode"
 )
 
@@ -28,7 +28,7 @@ type piece struct {
 
 // ownPieces returns the pieces of a package, in the order of its files. It leaves out input.go, which all locks share, and
 // the calls of its explain, which no exercise needs.
-func ownPieces(files userlock.Files) (all []piece, err error) {
+func ownPieces(files findings.Files) (all []piece, err error) {
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if name == "input.go" {
 			continue

@@ -6,13 +6,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/sourcecode"
 	"redislocklab/simulations/internal/ui/markdown"
 )
 
 // ownDesign shares no private name and no file with the answers.
-var ownDesign = userlock.Files{
+var ownDesign = findings.Files{
 	"mine.go": []byte(`package exercise
 
 func (l *Lock) TryLock() { l.grab() }
@@ -32,7 +32,7 @@ func (l *Lock) letGo() { run(source) }
 	"free.lua": []byte("return 42 -- a comment\n"),
 }
 
-func comparedCode(t *testing.T, e workshop.Exercise, files userlock.Files) string {
+func comparedCode(t *testing.T, e workshop.Exercise, files findings.Files) string {
 	lab := newLab(t)
 	answer, err := e.Solution(lab.Root)
 	require.NoError(t, err)
@@ -45,7 +45,7 @@ func TestComparisonFitsTwoScreens(t *testing.T) {
 	for _, e := range workshop.All() {
 		starter, err := e.Starter(newLab(t).Root)
 		require.NoError(t, err)
-		for _, files := range []userlock.Files{starter, ownDesign, {}} {
+		for _, files := range []findings.Files{starter, ownDesign, {}} {
 			text := comparedCode(t, e, files)
 			require.Contains(t, text, "func ")
 			requireFits(t, text, comparedLines+4)
@@ -89,7 +89,7 @@ func TestEveryFormOfADirectiveReachesItsScript(t *testing.T) {
 		code := "package p\n\n" + directive + "\nvar source string\n\nfunc Lock() { run(source) }\nfunc unused() {}\n"
 		require.Equal(t, embeds, sourcecode.IsEmbedded(sourcecode.EmbedPatterns(code), "lock.lua"), directive)
 
-		all, err := ownPieces(userlock.Files{"lock.go": []byte(code), "lock.lua": []byte("return 1")})
+		all, err := ownPieces(findings.Files{"lock.go": []byte(code), "lock.lua": []byte("return 1")})
 		require.NoError(t, err)
 		want, names := []string{"Lock", "source"}, []string{}
 		if embeds {

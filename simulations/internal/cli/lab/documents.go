@@ -7,7 +7,7 @@ import (
 
 	"redislocklab/simulations/internal/cli/docgen"
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/commands"
@@ -42,14 +42,14 @@ func (l *Lab) documents() *docgen.Generator {
 }
 
 // judgeStarter judges the starter of the exercise with that number.
-func (l *Lab) judgeStarter(number string) (workshop.Exercise, userlock.Judged, error) {
+func (l *Lab) judgeStarter(number string) (workshop.Exercise, findings.Judged, error) {
 	e, err := workshop.Find(number)
 	if err != nil {
-		return e, userlock.Judged{}, err
+		return e, findings.Judged{}, err
 	}
 	files, err := e.Starter(l.Root)
 	if err != nil {
-		return e, userlock.Judged{}, err
+		return e, findings.Judged{}, err
 	}
 	judged, err := e.Run(context.Background(), l.Root, workshop.Request{Files: files})
 	return e, judged, err
@@ -76,7 +76,7 @@ func (l *Lab) judgeOutput(args []string) (string, error) {
 	}
 	lock.StopsEarly = true
 	judged, err := l.runLock(lock)
-	return markdown.Fence("text", judgeText(lock, judged.Conclude(lock), detail{}, false)), err
+	return markdown.Fence("text", judgeText(lock, lock.Conclude(judged), detail{}, false)), err
 }
 
 // shopExerciseTable lists the required exercises of the shop's lesson.

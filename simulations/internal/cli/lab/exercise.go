@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/powershell"
@@ -66,7 +66,7 @@ type wayOn struct {
 func usualWayOn(e workshop.Exercise) wayOn { return wayOn{next: e.Next} }
 
 // runExercise judges the reader's code. Ctrl-C ends it with the error interrupted.
-func (l *Lab) runExercise(e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {
+func (l *Lab) runExercise(e workshop.Exercise, request workshop.Request) (findings.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	judged, err := l.runWithProgress(ctx, e, request)
@@ -87,7 +87,7 @@ func exerciseHeading(e workshop.Exercise) string {
 }
 
 // fails reports whether the result of an exercise is a failure. An exploration that has reached its limits is none.
-func fails(j userlock.Judged) bool { return !j.Done() && j.Last().Verdict != verdict.Stopped }
+func fails(j findings.Judged) bool { return !j.Done() && j.Last().Verdict != verdict.Stopped }
 
 func exerciseCommand(e workshop.Exercise) string {
 	return commands.Make("exercise", fmt.Sprint(e.Number))
@@ -159,7 +159,7 @@ func (l *Lab) watchUntil(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	var judgedFiles userlock.Files
+	var judgedFiles findings.Files
 	lastError := ""
 	for ; ctx.Err() == nil; time.Sleep(300 * time.Millisecond) {
 		files, err := e.ReaderFiles(l.Root)

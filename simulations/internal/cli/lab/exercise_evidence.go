@@ -6,7 +6,7 @@ import (
 
 	"redislocklab/simulations/internal/check/shopcheck"
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -16,7 +16,7 @@ import (
 )
 
 // outcome shows the run that decides, or says why there is none.
-func outcome(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) []part {
+func outcome(e workshop.Exercise, j findings.Judged, colours markdown.Colours) []part {
 	switch {
 	case j.Compiler != "":
 		return []part{beginning(evidence, 2, foldLines(markdown.Width-2, j.Compiler))}
@@ -43,7 +43,7 @@ func noResult(reason string) part {
 }
 
 // printed shows what the reader's code has printed.
-func printed(kind exerciseKind, j userlock.Judged) part {
+func printed(kind exerciseKind, j findings.Judged) part {
 	if strings.TrimSpace(j.Printed) == "" {
 		return fixed("")
 	}
@@ -57,7 +57,7 @@ func printed(kind exerciseKind, j userlock.Judged) part {
 const printedLines = 10
 
 // violation shows the run of a lock, and the rule or the promise that it breaks.
-func violation(_ workshop.Exercise, j userlock.Judged, colours markdown.Colours) []part {
+func violation(_ workshop.Exercise, j findings.Judged, colours markdown.Colours) []part {
 	f := j.Last()
 	switch {
 	case f.Rule != "":
@@ -79,7 +79,7 @@ func violation(_ workshop.Exercise, j userlock.Judged, colours markdown.Colours)
 }
 
 // lockRun shows the timeline of a finding, if it has one, and its sentences.
-func lockRun(f userlock.Finding, colours markdown.Colours) part {
+func lockRun(f findings.Finding, colours markdown.Colours) part {
 	if f.Run != nil {
 		if shown, sentences := f.Run.Parts(); len(shown) > 0 {
 			shown = withoutWrites(shown)
@@ -105,7 +105,7 @@ func withoutWrites(run trace.Trace) (kept trace.Trace) {
 }
 
 // sales shows the run of a situation, or says why there is none.
-func sales(e workshop.Exercise, j userlock.Judged, colours markdown.Colours) []part {
+func sales(e workshop.Exercise, j findings.Judged, colours markdown.Colours) []part {
 	f := j.Last()
 	if f.Reason != "" {
 		return []part{noResult(f.Reason)}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -50,7 +50,7 @@ func (l *Lab) hint(args arguments) error {
 
 // forOpenStep returns the title of a hint and its section for the open step. It returns the whole hint if all steps
 // are done.
-func (l *Lab) forOpenStep(hint string, e workshop.Exercise, j userlock.Judged) string {
+func (l *Lab) forOpenStep(hint string, e workshop.Exercise, j findings.Judged) string {
 	const heading = "\n### "
 	sections, open := strings.Split(hint, heading), stepsDone(e, j)+1
 	if open >= len(sections) {
@@ -73,7 +73,7 @@ func (l *Lab) hintsFile(e workshop.Exercise) string {
 }
 
 // whyFirstStep returns a paragraph to follow the hint if nothing was judged, so that the open step is not known; else "".
-func (l *Lab) whyFirstStep(e workshop.Exercise, j userlock.Judged) string {
+func (l *Lab) whyFirstStep(e workshop.Exercise, j findings.Judged) string {
 	if len(j.Findings) > 0 || j.Cause == cause.MissingMethod {
 		return ""
 	}
@@ -88,14 +88,14 @@ func (l *Lab) progress(arguments) error {
 	next, nextOptional := "", ""
 	fmt.Fprintln(l.Out, strings.Repeat(" ", 11)+drawing.Pad(49, i18n.Text("exercise"))+i18n.Text("first failure"))
 	type result struct {
-		userlock.Judged
+		findings.Judged
 		error
 	}
 	showBusy := func() { l.showBusy(i18n.Text("building and testing your locks")) }
 	showBusy()
-	together := l.buildExercises(ctx, func(e workshop.Exercise) []userlock.Files {
+	together := l.buildExercises(ctx, func(e workshop.Exercise) []findings.Files {
 		files, _ := e.ReaderFiles(l.Root) // Run returns the error
-		return []userlock.Files{files}
+		return []findings.Files{files}
 	})
 	defer together.Remove()
 	showBusy() // a slow build has replaced it
@@ -132,7 +132,7 @@ func (l *Lab) progress(arguments) error {
 }
 
 // failedStep names the step that has failed, in a few words.
-func failedStep(e workshop.Exercise, j userlock.Judged) string {
+func failedStep(e workshop.Exercise, j findings.Judged) string {
 	switch last := j.Last(); {
 	case j.Compiler != "":
 		return i18n.Text("does not compile")

@@ -10,7 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -20,33 +20,33 @@ import (
 func TestHintIsForTheOpenStep(t *testing.T) {
 	const hint = "Hint\n### one\n### two\n### three"
 	e, l := workshop.Exercises()[4], newLab(t)
-	after := func(done int, last ...userlock.Finding) (j userlock.Judged) {
+	after := func(done int, last ...findings.Finding) (j findings.Judged) {
 		for _, step := range e.Steps[:done] {
-			j.Findings = append(j.Findings, userlock.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
+			j.Findings = append(j.Findings, findings.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
 		}
 		j.Findings = append(j.Findings, last...)
 		return j
 	}
-	sections := func(j userlock.Judged) []string { return strings.Split(l.forOpenStep(hint, e, j), "\n### ")[1:] }
+	sections := func(j findings.Judged) []string { return strings.Split(l.forOpenStep(hint, e, j), "\n### ")[1:] }
 	for done, want := range []string{"one", "two", "three"} {
-		failed := userlock.Finding{Step: "rules", Group: done + 1, Verdict: verdict.Broken}
+		failed := findings.Finding{Step: "rules", Group: done + 1, Verdict: verdict.Broken}
 		require.Equal(t, []string{want}, sections(after(done, failed)))
 	}
-	require.Equal(t, []string{"one"}, sections(userlock.Judged{Cause: cause.MissingMethod}))
+	require.Equal(t, []string{"one"}, sections(findings.Judged{Cause: cause.MissingMethod}))
 
 	require.Equal(t, hint, l.forOpenStep(hint, e, after(3)))
 
 	const notThisStep = "this step is not about"
-	explored := userlock.Finding{Step: "a check", Bounds: &explorer.Bounds{}, Verdict: verdict.Broken, Invariant: oracle.Told}
+	explored := findings.Finding{Step: "a check", Bounds: &explorer.Bounds{}, Verdict: verdict.Broken, Invariant: oracle.Told}
 	require.NotContains(t, l.forOpenStep(hint, e, after(2, explored)), notThisStep)
 	explored.Invariant = oracle.BoundedWait
 	require.Contains(t, l.forOpenStep(hint, e, after(2, explored)), notThisStep)
 
-	breaksContract := after(0, userlock.Finding{Step: "the contract", Verdict: verdict.Broken})
+	breaksContract := after(0, findings.Finding{Step: "the contract", Verdict: verdict.Broken})
 	require.Equal(t, []string{"one"}, sections(breaksContract))
 	require.Empty(t, l.whyFirstStep(e, breaksContract))
 
-	doesNotCompile := userlock.Judged{Compiler: "an error"}
+	doesNotCompile := findings.Judged{Compiler: "an error"}
 	require.Equal(t, []string{"one"}, sections(doesNotCompile))
 	require.Regexp(t, `step 1.*make exercise5.*hints.md`, l.whyFirstStep(e, doesNotCompile))
 }
@@ -60,13 +60,13 @@ func TestHintForAnEarlierStepSaysToKeepLaterWork(t *testing.T) {
 		for _, e := range workshop.Exercises()[3:5] {
 			hints, err := e.Hints(l.Root)
 			require.NoError(t, err)
-			var judged userlock.Judged
+			var judged findings.Judged
 			for i, step := range e.Steps {
 				for _, hint := range hints {
 					title, _, _ := strings.Cut(l.forOpenStep(hint, e, judged), "\n### ")
 					require.Equal(t, i < len(e.Steps)-1, strings.Contains(title, e.Folder+"/"+file), "step %d: %s", i+1, title)
 				}
-				judged.Findings = append(judged.Findings, userlock.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
+				judged.Findings = append(judged.Findings, findings.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
 			}
 		}
 	}

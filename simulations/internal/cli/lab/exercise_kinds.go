@@ -8,7 +8,7 @@ import (
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/check/shopcheck"
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -22,9 +22,9 @@ type exerciseKind struct {
 	printed, untouched, done string // messages of make exercise
 	fails, asGood            string // messages of make compare
 
-	line    func(workshop.Exercise, userlock.Finding) string                  // of a check, in the list
-	run     func(workshop.Exercise, userlock.Judged, markdown.Colours) []part // that decides
-	remarks func(*Lab, workshop.Exercise, userlock.Judged) string             // on what was not tried, and on the cost
+	line    func(workshop.Exercise, findings.Finding) string                  // of a check, in the list
+	run     func(workshop.Exercise, findings.Judged, markdown.Colours) []part // that decides
+	remarks func(*Lab, workshop.Exercise, findings.Judged) string             // on what was not tried, and on the cost
 }
 
 var lockExercise = exerciseKind{
@@ -57,7 +57,7 @@ func kindOf(e workshop.Exercise) exerciseKind {
 }
 
 // checkLine names a race, an exploration or a group of rules, with its verdict.
-func checkLine(e workshop.Exercise, f userlock.Finding) string {
+func checkLine(e workshop.Exercise, f findings.Finding) string {
 	result, check := f.Verdict.Word(), checkName(e, f)
 	switch {
 	case f.Verdict == "":
@@ -76,7 +76,7 @@ func checkLine(e workshop.Exercise, f userlock.Finding) string {
 }
 
 // checkName returns the step of a finding in the language of the output.
-func checkName(e workshop.Exercise, f userlock.Finding) string {
+func checkName(e workshop.Exercise, f findings.Finding) string {
 	if f.Race != "" || e.IsHandler() { // the reader types these names
 		return f.Step
 	}
@@ -84,7 +84,7 @@ func checkName(e workshop.Exercise, f userlock.Finding) string {
 }
 
 // lockRemarks says what a solved exercise has not shown, and what its lock costs.
-func (l *Lab) lockRemarks(e workshop.Exercise, j userlock.Judged) (text string) {
+func (l *Lab) lockRemarks(e workshop.Exercise, j findings.Judged) (text string) {
 	if !j.Done() {
 		return ""
 	}
@@ -110,7 +110,7 @@ func (l *Lab) lockRemarks(e workshop.Exercise, j userlock.Judged) (text string) 
 }
 
 // situationLine names a situation, with its verdict.
-func situationLine(e workshop.Exercise, f userlock.Finding) string {
+func situationLine(e workshop.Exercise, f findings.Finding) string {
 	shop, _ := shopcheck.ExerciseIn(e.Folder)
 	situation, err := shop.FindSituation(f.Step)
 	if err != nil { // the handler was refused before the first one
@@ -128,7 +128,7 @@ func situationLine(e workshop.Exercise, f userlock.Finding) string {
 }
 
 // handlerRemarks says what the situations of an exercise leave out.
-func (*Lab) handlerRemarks(e workshop.Exercise, _ userlock.Judged) string {
+func (*Lab) handlerRemarks(e workshop.Exercise, _ findings.Judged) string {
 	shop, _ := shopcheck.ExerciseIn(e.Folder)
 	if shop.Own != nil {
 		return i18n.Lookup(shop.Own.Untried) + "\n\n"

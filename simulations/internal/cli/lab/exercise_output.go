@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -20,7 +20,7 @@ import (
 // exerciseView is what the judge has found in an exercise, and how it is to be shown.
 type exerciseView struct {
 	workshop.Exercise
-	userlock.Judged
+	findings.Judged
 	way      wayOn
 	lines    int  // at most
 	onlyRun  bool // one race or schedule was run, and not the whole exercise
@@ -31,14 +31,14 @@ type exerciseView struct {
 }
 
 // exerciseResult is all that make exercise prints.
-func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j userlock.Judged, way wayOn, colours markdown.Colours) string {
+func (l *Lab) exerciseResult(e workshop.Exercise, request workshop.Request, j findings.Judged, way wayOn, colours markdown.Colours) string {
 	view := l.viewOf(e, request, j, way)
 	return l.taskAbove(view, colours) + l.resultText(view, colours)
 }
 
 // viewOf returns the usual view. A single run is shown completely. The task comes first while the reader has not changed
 // the starter, unless another command leads through the exercise.
-func (l *Lab) viewOf(e workshop.Exercise, request workshop.Request, j userlock.Judged, way wayOn) exerciseView {
+func (l *Lab) viewOf(e workshop.Exercise, request workshop.Request, j findings.Judged, way wayOn) exerciseView {
 	if request.Race+request.Schedule != "" {
 		return exerciseView{Exercise: e, Judged: j, lines: allLines, onlyRun: true}
 	}
@@ -154,7 +154,7 @@ func (r exerciseView) checks(colours markdown.Colours) part {
 }
 
 // stepList has a line for each check that was begun.
-func stepList(e workshop.Exercise, j userlock.Judged) (text string) {
+func stepList(e workshop.Exercise, j findings.Judged) (text string) {
 	for _, f := range j.Findings {
 		text += kindOf(e).line(e, f)
 	}
@@ -162,7 +162,7 @@ func stepList(e workshop.Exercise, j userlock.Judged) (text string) {
 }
 
 // shortStepList has the check that has failed. If none has, it names the explorations, and counts the other checks.
-func shortStepList(e workshop.Exercise, j userlock.Judged) string {
+func shortStepList(e workshop.Exercise, j findings.Judged) string {
 	switch {
 	case j.Compiler != "":
 		return failedStep(e, j)
@@ -184,7 +184,7 @@ func shortStepList(e workshop.Exercise, j userlock.Judged) string {
 }
 
 // explanation says what a failure means for the reader.
-func (l *Lab) explanation(e workshop.Exercise, j userlock.Judged) part {
+func (l *Lab) explanation(e workshop.Exercise, j findings.Judged) part {
 	switch last := j.Last(); {
 	case !j.Ran(), last.Verdict != verdict.Broken:
 	case last.Step == e.Race && e.Untouched(l.Root, j.Files):
@@ -238,9 +238,9 @@ func (r exerciseView) again() string {
 }
 
 // stepsDone returns how many steps of a divided exercise are done: those whose last check holds.
-func stepsDone(e workshop.Exercise, j userlock.Judged) (n int) {
+func stepsDone(e workshop.Exercise, j findings.Judged) (n int) {
 	for _, step := range e.Steps {
-		if !slices.ContainsFunc(j.Findings, func(f userlock.Finding) bool { return f.Step == step.LastCheck && f.Verdict == verdict.Holds }) {
+		if !slices.ContainsFunc(j.Findings, func(f findings.Finding) bool { return f.Step == step.LastCheck && f.Verdict == verdict.Holds }) {
 			break
 		}
 		n++
@@ -249,7 +249,7 @@ func stepsDone(e workshop.Exercise, j userlock.Judged) (n int) {
 }
 
 // stepProgress names the last step of a divided exercise that is done, and the next one if that is what fails.
-func stepProgress(e workshop.Exercise, j userlock.Judged) (text string) {
+func stepProgress(e workshop.Exercise, j findings.Judged) (text string) {
 	done := stepsDone(e, j)
 	if done > 0 {
 		text = i18n.Sprintf("Step %d is done: %s.", done, i18n.Lookup(e.Steps[done-1].Title)) + " "
@@ -262,7 +262,7 @@ func stepProgress(e workshop.Exercise, j userlock.Judged) (text string) {
 
 // failsOutsideSteps reports whether the failure is not about the work of the open step, which must exist. Such a failure is
 // in the contract, in a race that the starter passes, or in a promise that isn't the step's.
-func failsOutsideSteps(e workshop.Exercise, j userlock.Judged) bool {
+func failsOutsideSteps(e workshop.Exercise, j findings.Judged) bool {
 	last := j.Last()
 	if last.Invariant != "" && last.Invariant != oracle.Sound && last.Invariant != e.Steps[stepsDone(e, j)].Promise {
 		return true

@@ -11,7 +11,7 @@ import (
 
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
@@ -22,7 +22,7 @@ import (
 
 func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 	const transcript = "0.067s A    EVAL KEYS[1] = lock:{name} ARGV[1] = <token1> ARGV[2] = 200000000 (time.Duration) -> 1\n"
-	judged := userlock.Judged{Findings: []userlock.Finding{
+	judged := findings.Judged{Findings: []findings.Finding{
 		{Step: "the rules of step 1", Verdict: verdict.Holds},
 		{Step: "the rules of step 2", Group: 2, Verdict: verdict.Broken, Rule: "A rule.", Story: "A story.\n", Transcript: transcript},
 	}}
@@ -34,15 +34,15 @@ func TestBrokenRuleShowsTheTranscriptAndTheSteps(t *testing.T) {
 
 func TestOnlyAFailedCheckOfAStepOpensIt(t *testing.T) {
 	for _, e := range workshop.Exercises()[3:5] {
-		progress := func(failed userlock.Finding) string {
+		progress := func(failed findings.Finding) string {
 			failed.Verdict = verdict.Broken
-			return stepProgress(e, userlock.Judged{Findings: []userlock.Finding{failed}})
+			return stepProgress(e, findings.Judged{Findings: []findings.Finding{failed}})
 		}
-		require.Empty(t, progress(userlock.Finding{Step: "the contract"}))
+		require.Empty(t, progress(findings.Finding{Step: "the contract"}))
 		for _, race := range e.Earlier {
-			require.Empty(t, progress(userlock.Finding{Step: race, Race: race}), race)
+			require.Empty(t, progress(findings.Finding{Step: race, Race: race}), race)
 		}
-		for _, own := range []userlock.Finding{{Race: e.Race}, {Race: map[int]string{4: "holder-crash", 5: "partition"}[e.Number]}, {Group: 1}, {Bounds: &explorer.Bounds{}}} {
+		for _, own := range []findings.Finding{{Race: e.Race}, {Race: map[int]string{4: "holder-crash", 5: "partition"}[e.Number]}, {Group: 1}, {Bounds: &explorer.Bounds{}}} {
 			own.Step = "a check"
 			require.NotEmpty(t, progress(own))
 		}
@@ -52,21 +52,21 @@ func TestOnlyAFailedCheckOfAStepOpensIt(t *testing.T) {
 func TestOnlyTheOpenStepsPromiseKeepsItOpen(t *testing.T) {
 	for number, own := range map[int]oracle.Invariant{4: oracle.BoundedWait, 5: oracle.Told} {
 		e := workshop.Exercises()[number-1]
-		var passed []userlock.Finding
+		var passed []findings.Finding
 		for _, step := range e.Steps[:len(e.Steps)-1] {
-			passed = append(passed, userlock.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
+			passed = append(passed, findings.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
 		}
 		for _, promise := range []oracle.Invariant{oracle.OwnerOnly, oracle.Exclusion, oracle.NoOrphan, oracle.BoundedWait, oracle.Told} {
-			failed := userlock.Finding{Step: "a check", Verdict: verdict.Broken, Bounds: &explorer.Bounds{}, Invariant: promise}
-			text := stepProgress(e, userlock.Judged{Findings: append(passed, failed)})
+			failed := findings.Finding{Step: "a check", Verdict: verdict.Broken, Bounds: &explorer.Bounds{}, Invariant: promise}
+			text := stepProgress(e, findings.Judged{Findings: append(passed, failed)})
 			require.Equal(t, promise == own, strings.Contains(text, "not done yet"), "exercise %d, %s: %s", number, promise, text)
 		}
 	}
 }
 
 func TestAMissingMethodIsNamedOnce(t *testing.T) {
-	e, unjudged := workshop.Exercises()[3], userlock.Judged{Reason: "why"}
-	lacking := userlock.Judged{Reason: "REASON", Advice: "ADVICE", Cause: cause.MissingMethod}
+	e, unjudged := workshop.Exercises()[3], findings.Judged{Reason: "why"}
+	lacking := findings.Judged{Reason: "REASON", Advice: "ADVICE", Cause: cause.MissingMethod}
 	text := newLab(t).exerciseResult(e, workshop.Request{}, lacking, usualWayOn(e), false)
 	require.Contains(t, text, lacking.Advice)
 	require.NotContains(t, text, lacking.Reason, "it would repeat the advice")
@@ -89,15 +89,15 @@ func TestTaskIsPrintedForTheStarter(t *testing.T) {
 		starter, err := e.Starter(lab.Root)
 		require.NoError(t, err)
 		first, _, _ := strings.Cut(task, "\n")
-		printsTask := func(request workshop.Request, files userlock.Files, way wayOn) bool {
-			judged := userlock.Judged{Files: files, Findings: []userlock.Finding{{Step: "the contract", Verdict: verdict.Broken}}}
+		printsTask := func(request workshop.Request, files findings.Files, way wayOn) bool {
+			judged := findings.Judged{Files: files, Findings: []findings.Finding{{Step: "the contract", Verdict: verdict.Broken}}}
 			text := lab.exerciseResult(e, request, judged, way, false)
 			printed := strings.Contains(strings.Join(strings.Fields(text), " "), plain.Replace(first))
 			require.True(t, printed || request.Race != "" || strings.Contains(text, "SHOW=all"), "it says where the task is")
 			return printed
 		}
 		require.True(t, printsTask(workshop.Request{}, starter, usualWayOn(e)), e.Title)
-		require.False(t, printsTask(workshop.Request{}, userlock.Files{e.File(): []byte("package exercise")}, usualWayOn(e)), e.Title)
+		require.False(t, printsTask(workshop.Request{}, findings.Files{e.File(): []byte("package exercise")}, usualWayOn(e)), e.Title)
 		require.False(t, printsTask(workshop.Request{}, starter, wayOn{closing: "make next"}), e.Title)
 		require.False(t, printsTask(workshop.Request{Race: e.Race}, starter, usualWayOn(e)), e.Title)
 	}
@@ -115,15 +115,15 @@ func TestLongResultsFitTheScreen(t *testing.T) {
 		run[199].SetConflict(trace.Conflict{Kind: trace.KeyDeleted, Process: "B"}, 51)
 		report := verdict.Report{Verdict: verdict.Broken, Trace: run, Schedule: strings.Repeat("AB", 100)}
 		report.Violation = oracle.Violation{Invariant: oracle.OwnerOnly, Text: long}
-		race := userlock.Finding{Step: e.Race, Verdict: verdict.Broken, Invariant: oracle.OwnerOnly, Run: &report, Story: report.String()}
-		rule := userlock.Finding{Step: "the contract", Verdict: verdict.Broken, Rule: long, Story: long, Asked: "a.go:1",
+		race := findings.Finding{Step: e.Race, Verdict: verdict.Broken, Invariant: oracle.OwnerOnly, Run: &report, Story: report.String()}
+		rule := findings.Finding{Step: "the contract", Verdict: verdict.Broken, Rule: long, Story: long, Asked: "a.go:1",
 			Transcript: strings.Repeat("    0s A    "+strings.Repeat("word ", 60)+"\n", 7)}
-		for name, judged := range map[string]userlock.Judged{
+		for name, judged := range map[string]findings.Judged{
 			"compiler": {Compiler: long},
 			"reason":   {Reason: long},
-			"crash":    {Crash: long, Findings: []userlock.Finding{rule}},
-			"rule":     {Findings: []userlock.Finding{rule}},
-			"race":     {Findings: []userlock.Finding{race}},
+			"crash":    {Crash: long, Findings: []findings.Finding{rule}},
+			"rule":     {Findings: []findings.Finding{rule}},
+			"race":     {Findings: []findings.Finding{race}},
 		} {
 			judged.Advice, judged.Printed = "ADVICE "+strings.Repeat("word ", 40), long
 			view := lab.viewOf(e, workshop.Request{}, judged, usualWayOn(e))
@@ -142,14 +142,14 @@ func TestLongResultsFitTheScreen(t *testing.T) {
 func TestStartersAndAnswersFitTheScreen(t *testing.T) {
 	testlevel.Long(t)
 	lab := newLab(t)
-	versions := func(e workshop.Exercise) []userlock.Files {
+	versions := func(e workshop.Exercise) []findings.Files {
 		starter, noStarter := e.Starter(lab.Root)
 		answer, noAnswer := e.Solution(lab.Root)
 		require.NoError(t, errors.Join(noStarter, noAnswer))
 		if e.Steps == nil {
-			return []userlock.Files{starter}
+			return []findings.Files{starter}
 		}
-		return []userlock.Files{starter, answer}
+		return []findings.Files{starter, answer}
 	}
 	together := lab.buildExercises(t.Context(), versions)
 	defer together.Remove()
@@ -181,7 +181,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	return ctx.Err()
 }`
 	lab := newLab(t)
-	versions := func(e workshop.Exercise) []userlock.Files {
+	versions := func(e workshop.Exercise) []findings.Files {
 		if e.Number != 4 && e.Number != 8 {
 			return nil
 		}
@@ -189,7 +189,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 		require.NoError(t, err)
 		edits := strings.NewReplacer(") Lock(", ") wait(", "_ = l.release(ctx) //", "//")
 		files[e.File()] = []byte(edits.Replace(string(files[e.File()])) + forgetsLateSuccess)
-		return []userlock.Files{files}
+		return []findings.Files{files}
 	}
 	together := lab.buildExercises(t.Context(), versions)
 	defer together.Remove()
@@ -243,7 +243,7 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 		15: {{replace("rand.Text()", "payment.OrderID+rand.Text()"), `asnew\..*paid60.*paid60|新的付款。`}},
 	}
 	lab := newLab(t)
-	versions := func(e workshop.Exercise) (all []userlock.Files) {
+	versions := func(e workshop.Exercise) (all []findings.Files) {
 		for _, mistake := range mistakes[e.Number] {
 			files, err := e.Solution(lab.Root)
 			if e.Number == 15 { // this attempt leaves the starter's mistake in place
@@ -279,7 +279,7 @@ func TestExerciseOnLocksShowsNoWrites(t *testing.T) {
 	run := trace.Trace{write, {Kind: trace.Entered, Actor: "A"}, write, {Kind: trace.Entered, Actor: "B"}}
 	run[3].SetConflict(trace.Conflict{Kind: trace.Overlap, Process: "A"}, 2)
 	report := verdict.Report{Verdict: verdict.Broken, Trace: run}
-	judged := userlock.Judged{Findings: []userlock.Finding{{Step: "a race", Verdict: verdict.Broken, Run: &report}}}
+	judged := findings.Judged{Findings: []findings.Finding{{Step: "a race", Verdict: verdict.Broken, Run: &report}}}
 	for _, e := range workshop.Exercises() {
 		text := newLab(t).exerciseResult(e, workshop.Request{}, judged, wayOn{}, false)
 		require.Contains(t, text, "<- so is A")

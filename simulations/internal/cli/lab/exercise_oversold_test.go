@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/testlevel"
 )
@@ -48,7 +48,7 @@ func TestShortenedRunShowsHowTheTicketWasSoldTwice(t *testing.T) {
 	testlevel.Long(t)
 	lab := newLab(t)
 	var exercise workshop.Exercise
-	versions := func(e workshop.Exercise) (all []userlock.Files) {
+	versions := func(e workshop.Exercise) (all []findings.Files) {
 		if e.Number != 14 {
 			return nil
 		}
@@ -56,7 +56,7 @@ func TestShortenedRunShowsHowTheTicketWasSoldTwice(t *testing.T) {
 		starter, err := e.Starter(lab.Root)
 		require.NoError(t, err)
 		for _, handler := range attemptsAtExercise14(string(starter["handler.go"])) {
-			all = append(all, userlock.Files{"handler.go": []byte(handler)})
+			all = append(all, findings.Files{"handler.go": []byte(handler)})
 		}
 		return all
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course/workshop"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/markdown"
@@ -17,7 +18,7 @@ const (
 )
 
 // runWithProgress judges an exercise. A terminal shows the check that is running, and other output shows only a slow build.
-func (l *Lab) runWithProgress(ctx context.Context, e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {
+func (l *Lab) runWithProgress(ctx context.Context, e workshop.Exercise, request workshop.Request) (findings.Judged, error) {
 	if l.Progress != nil {
 		request.Progress = l.checkReporter(e)
 		defer l.showProgress("")
@@ -27,9 +28,9 @@ func (l *Lab) runWithProgress(ctx context.Context, e workshop.Exercise, request 
 
 // checkReporter returns a function that shows a check in the progress line. If polling may be why an exploration is slow,
 // it says so once.
-func (l *Lab) checkReporter(e workshop.Exercise) func(userlock.Finding) {
+func (l *Lab) checkReporter(e workshop.Exercise) func(findings.Finding) {
 	step, began, explained := "", time.Now(), false
-	return func(f userlock.Finding) {
+	return func(f findings.Finding) {
 		if f.Step != step {
 			step, began = f.Step, time.Now()
 		}

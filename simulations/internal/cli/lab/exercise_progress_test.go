@@ -11,22 +11,22 @@ import (
 
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
 func TestOnlyASlowExplorationOfExercise5BlamesPolling(t *testing.T) {
-	first, second := userlock.Finding{Step: "first", Bounds: &explorer.Bounds{}}, userlock.Finding{Step: "second", Bounds: &explorer.Bounds{}}
-	rules := userlock.Finding{Step: "the contract"}
+	first, second := findings.Finding{Step: "first", Bounds: &explorer.Bounds{}}, findings.Finding{Step: "second", Bounds: &explorer.Bounds{}}
+	rules := findings.Finding{Step: "the contract"}
 	for name, c := range map[string]struct {
 		exercise, secondsEach int
-		checks                []userlock.Finding
+		checks                []findings.Finding
 		notices               int
 	}{
-		"slow explorations":  {5, 20, []userlock.Finding{first, second}, 1},
-		"quick explorations": {5, 4, []userlock.Finding{rules, first, second}, 0},
-		"slow rules":         {5, 20, []userlock.Finding{rules}, 0},
-		"another exercise":   {4, 20, []userlock.Finding{first}, 0},
+		"slow explorations":  {5, 20, []findings.Finding{first, second}, 1},
+		"quick explorations": {5, 4, []findings.Finding{rules, first, second}, 0},
+		"slow rules":         {5, 20, []findings.Finding{rules}, 0},
+		"another exercise":   {4, 20, []findings.Finding{first}, 0},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var terminal bytes.Buffer

@@ -19,7 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/sourcecode"
@@ -90,7 +90,7 @@ func TestExerciseFromStarterToAnswer(t *testing.T) {
 		hints, err := e.Hints(lab.Root)
 		require.NoError(t, err)
 		if e.Steps != nil { // each call judges the starter, so one stands for all
-			hints = []string{lab.forOpenStep(hints[0], e, userlock.Judged{Findings: []userlock.Finding{{Race: e.Race}}})}
+			hints = []string{lab.forOpenStep(hints[0], e, findings.Judged{Findings: []findings.Finding{{Race: e.Race}}})}
 		}
 		for i, hint := range hints {
 			printed := run(nil, "hint", fmt.Sprint(e.Number), fmt.Sprint(i+1))
@@ -318,7 +318,7 @@ func TestTasksArePrintedInChinese(t *testing.T) {
 		first, _, _ := strings.Cut(task, "\n")
 		starter, err := e.Starter(lab.Root)
 		require.NoError(t, err)
-		judged := userlock.Judged{Files: starter, Findings: []userlock.Finding{{Step: e.Race, Race: e.Race, Verdict: verdict.Broken}}}
+		judged := findings.Judged{Files: starter, Findings: []findings.Finding{{Step: e.Race, Race: e.Race, Verdict: verdict.Broken}}}
 		text := lab.exerciseResult(e, workshop.Request{}, judged, usualWayOn(e), false)
 		require.Contains(t, strings.Join(strings.Fields(text), ""), strings.Join(strings.Fields(plain.Replace(first)), ""))
 		require.NotRegexp(t, englishSentence, strings.ReplaceAll(text, "make exercise", ""), "exercise %d", e.Number)

@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/course/workshop"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/verdict"
 )
@@ -19,10 +20,10 @@ import (
 func (l *Lab) checkExercises(arguments) error {
 	ctx, stop := interruptible()
 	defer stop()
-	together := l.buildExercises(ctx, func(e workshop.Exercise) []userlock.Files {
+	together := l.buildExercises(ctx, func(e workshop.Exercise) []findings.Files {
 		starter, _ := e.Starter(l.Root) // checkExercise returns the errors
 		answer, _ := e.Solution(l.Root)
-		return []userlock.Files{starter, answer}
+		return []findings.Files{starter, answer}
 	})
 	defer together.Remove()
 	var all error
@@ -52,7 +53,7 @@ func (l *Lab) checkExercise(ctx context.Context, e workshop.Exercise, together *
 }
 
 // checkStarter returns an error unless the last step is the race of the exercise, and breaks its promise.
-func checkStarter(e workshop.Exercise, j userlock.Judged) error {
+func checkStarter(e workshop.Exercise, j findings.Judged) error {
 	last := j.Last()
 	switch {
 	case j.Compiler != "":
@@ -70,7 +71,7 @@ func checkStarter(e workshop.Exercise, j userlock.Judged) error {
 }
 
 // checkGivenFiles returns an error if a file that the reader does not change differs from that of the stage.
-func (l *Lab) checkGivenFiles(e workshop.Exercise, starter userlock.Files) error {
+func (l *Lab) checkGivenFiles(e workshop.Exercise, starter findings.Files) error {
 	current, err := e.ReaderFiles(l.Root)
 	if err != nil {
 		return err
@@ -88,7 +89,7 @@ func (l *Lab) checkGivenFiles(e workshop.Exercise, starter userlock.Files) error
 
 // buildExercises builds the files of all exercises together. The result is nil if that is not possible, and then each
 // is built alone.
-func (l *Lab) buildExercises(ctx context.Context, files func(workshop.Exercise) []userlock.Files) *userlock.Together {
+func (l *Lab) buildExercises(ctx context.Context, files func(workshop.Exercise) []findings.Files) *userlock.Together {
 	var locks []userlock.Lock
 	for _, e := range workshop.All() {
 		for _, files := range files(e) {

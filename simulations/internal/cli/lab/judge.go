@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/realredis"
@@ -35,7 +36,7 @@ func (l *Lab) judge(args arguments) error {
 	if format == "json" {
 		i18n.Use("") // programs read it
 	}
-	var judged userlock.Judged
+	var judged findings.Judged
 	lock, err := parseLock(args)
 	if err == nil {
 		_, err = realredis.FromEnvironment()
@@ -54,7 +55,7 @@ func (l *Lab) judge(args arguments) error {
 	} else if err != nil {
 		judged.Reason = err.Error()
 	}
-	result := judged.Conclude(lock)
+	result := lock.Conclude(judged)
 	if format == "json" {
 		err = writeJSON(l.Out, lock, result)
 	} else {
@@ -77,7 +78,7 @@ func wantsShortResult(args arguments) bool {
 }
 
 // runLock judges a lock in processes of its own, and shows the progress.
-func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
+func (l *Lab) runLock(lock userlock.Lock) (findings.Judged, error) {
 	ctx, stop := interruptible()
 	defer stop()
 	lock.Dir, lock.Together = l.Dir, l.built
@@ -90,9 +91,9 @@ func (l *Lab) runLock(lock userlock.Lock) (userlock.Judged, error) {
 }
 
 // judgeReporter returns a function that shows the judge's progress. A replay is short, so it gets no warning.
-func (l *Lab) judgeReporter(lock userlock.Lock) func(userlock.Finding) {
+func (l *Lab) judgeReporter(lock userlock.Lock) func(findings.Finding) {
 	notice, needsWarning := l.noticer(), lock.Race+lock.Schedule == ""
-	return func(f userlock.Finding) {
+	return func(f findings.Finding) {
 		switch {
 		case f.Cause != cause.SlowProgram:
 			notice(progressOf(lock, f))
@@ -104,11 +105,11 @@ func (l *Lab) judgeReporter(lock userlock.Lock) func(userlock.Finding) {
 }
 
 // progressOf names the step that runs. The name alone, such as "rule: no connection", would read like a finding.
-func progressOf(lock userlock.Lock, f userlock.Finding) string {
+func progressOf(lock userlock.Lock, f findings.Finding) string {
 	return i18n.Sprintf("In progress: %s", describeStep(lock, f))
 }
 
-func describeStep(lock userlock.Lock, f userlock.Finding) string {
+func describeStep(lock userlock.Lock, f findings.Finding) string {
 	switch {
 	case f.Bounds != nil: // the number of schedules can overflow, and then no longer grows
 		return i18n.Sprintf("every interleaving: %s commands so far", drawing.Thousands(f.Commands))

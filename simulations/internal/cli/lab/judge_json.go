@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
@@ -93,29 +95,29 @@ import (
 //	failure         what the rule expected, and what happened
 //	convention      true if the rule is a convention of this project
 type jsonResult struct {
-	Lock           string               `json:"lock"`
-	Verdict        verdict.Verdict      `json:"verdict"`
-	Reason         string               `json:"reason,omitempty"`
-	CompilerErrors string               `json:"compiler_errors,omitempty"`
-	Crash          string               `json:"crash,omitempty"`
-	Incomplete     bool                 `json:"incomplete,omitempty"`
-	Methods        []string             `json:"methods"`
-	Key            string               `json:"key,omitempty"`
-	Ignored        []string             `json:"ignored_methods"`
-	Lease          string               `json:"lease,omitempty"`
-	Watchdog       bool                 `json:"watchdog,omitempty"`
-	Consequence    userlock.Consequence `json:"consequence,omitempty"`
-	Tested         []string             `json:"tested"`
-	NotTested      []string             `json:"not_tested"`
-	Assumptions    []string             `json:"assumptions"`
-	Advice         []string             `json:"advice"`
-	Kept           []oracle.Invariant   `json:"kept"`
-	Broken         []oracle.Invariant   `json:"broken"`
-	Violations     []jsonViolation      `json:"violations"`
-	Races          []jsonStep           `json:"races"`
-	Explorations   []jsonStep           `json:"explorations"`
-	Sequences      []jsonStep           `json:"sequences"`
-	Rules          []jsonStep           `json:"rules"`
+	Lock           string                 `json:"lock"`
+	Verdict        verdict.Verdict        `json:"verdict"`
+	Reason         string                 `json:"reason,omitempty"`
+	CompilerErrors string                 `json:"compiler_errors,omitempty"`
+	Crash          string                 `json:"crash,omitempty"`
+	Incomplete     bool                   `json:"incomplete,omitempty"`
+	Methods        []string               `json:"methods"`
+	Key            string                 `json:"key,omitempty"`
+	Ignored        []string               `json:"ignored_methods"`
+	Lease          string                 `json:"lease,omitempty"`
+	Watchdog       bool                   `json:"watchdog,omitempty"`
+	Consequence    conclusion.Consequence `json:"consequence,omitempty"`
+	Tested         []string               `json:"tested"`
+	NotTested      []string               `json:"not_tested"`
+	Assumptions    []string               `json:"assumptions"`
+	Advice         []string               `json:"advice"`
+	Kept           []oracle.Invariant     `json:"kept"`
+	Broken         []oracle.Invariant     `json:"broken"`
+	Violations     []jsonViolation        `json:"violations"`
+	Races          []jsonStep             `json:"races"`
+	Explorations   []jsonStep             `json:"explorations"`
+	Sequences      []jsonStep             `json:"sequences"`
+	Rules          []jsonStep             `json:"rules"`
 }
 
 // These are parts of jsonResult, so their names must stay.
@@ -149,7 +151,7 @@ type (
 )
 
 // writeJSON writes the result of make judge as JSON.
-func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
+func writeJSON(out io.Writer, lock userlock.Lock, c conclusion.Conclusion) error {
 	result := jsonResult{
 		Lock: c.Folder, Verdict: c.Verdict, Reason: c.Reason, CompilerErrors: c.Compiler, Crash: c.Crash, Incomplete: c.Incomplete,
 		Methods: orEmpty(c.Methods), Key: c.Key, Kept: orEmpty(c.Kept), Broken: orEmpty(c.Broken),
@@ -162,7 +164,7 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 		result.Races[i].NotPromised = !c.Counts(f)
 	}
 	for _, f := range c.Violations {
-		result.Consequence = cmp.Or(result.Consequence, f.Consequence())
+		result.Consequence = cmp.Or(result.Consequence, conclusion.ConsequenceOf(f))
 		result.Violations = append(result.Violations, violationAsJSON(lock, c, f))
 	}
 	encoder := json.NewEncoder(out)
@@ -171,7 +173,7 @@ func writeJSON(out io.Writer, lock userlock.Lock, c userlock.Conclusion) error {
 	return encoder.Encode(result)
 }
 
-func jsonSteps(findings ...[]userlock.Finding) []jsonStep {
+func jsonSteps(findings ...[]findings.Finding) []jsonStep {
 	steps := []jsonStep{}
 	for _, f := range slices.Concat(findings...) {
 		step := jsonStep{
@@ -203,16 +205,16 @@ func orEmpty[T any](list []T) []T { return append([]T{}, list...) }
 type (
 	// jsonViolation shows how a promise breaks.
 	jsonViolation struct {
-		Promise     oracle.Invariant     `json:"promise"`
-		Text        string               `json:"text"`
-		Consequence userlock.Consequence `json:"consequence"`
-		Solution    string               `json:"solution,omitempty"`
-		Race        string               `json:"race,omitempty"`
-		Rule        string               `json:"rule,omitempty"`
-		Schedule    string               `json:"schedule,omitempty"`
-		Replay      string               `json:"replay,omitempty"`
-		Timeline    string               `json:"timeline,omitempty"`
-		Events      []jsonEvent          `json:"events"`
+		Promise     oracle.Invariant       `json:"promise"`
+		Text        string                 `json:"text"`
+		Consequence conclusion.Consequence `json:"consequence"`
+		Solution    string                 `json:"solution,omitempty"`
+		Race        string                 `json:"race,omitempty"`
+		Rule        string                 `json:"rule,omitempty"`
+		Schedule    string                 `json:"schedule,omitempty"`
+		Replay      string                 `json:"replay,omitempty"`
+		Timeline    string                 `json:"timeline,omitempty"`
+		Events      []jsonEvent            `json:"events"`
 	}
 
 	jsonEvent struct {
@@ -233,9 +235,9 @@ type (
 	}
 )
 
-func violationAsJSON(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding) jsonViolation {
+func violationAsJSON(lock userlock.Lock, c conclusion.Conclusion, f findings.Finding) jsonViolation {
 	v := jsonViolation{
-		Promise: f.Invariant, Text: f.Sentence(), Consequence: f.Consequence(), Solution: c.Solution(f),
+		Promise: f.Invariant, Text: f.Sentence(), Consequence: conclusion.ConsequenceOf(f), Solution: c.Solution(f),
 		Race: f.Race, Rule: f.RuleName, Replay: replayLockCommand(lock, c, f),
 	}
 	if f.Race == "" {

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/races"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -134,7 +134,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 			require.Equal(t, verdict.Broken, r.Verdict)
 			require.Equal(t, []oracle.Invariant{oracle.OwnerOnly}, r.Broken)
 			violation := r.Violations[0]
-			require.Equal(t, []any{userlock.TwoHolders, "3"}, []any{r.Consequence, violation.Solution})
+			require.Equal(t, []any{conclusion.TwoHolders, "3"}, []any{r.Consequence, violation.Solution})
 			require.Equal(t, "A deleted the lock that B holds", violation.Text)
 			require.Equal(t, "make replay LOCK=stage2_owner_token SCHEDULE=AAAtBA", violation.Replay)
 			require.Contains(t, violation.Timeline, "<- was B's")

@@ -8,6 +8,8 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/races"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/oracle"
@@ -18,7 +20,7 @@ import (
 )
 
 // stepsText has the results of the steps that the user has asked for, and says how to see the others.
-func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text string) {
+func stepsText(lock userlock.Lock, c conclusion.Conclusion, show detail) (text string) {
 	if show.steps {
 		if c.Races != nil {
 			text = "\n" + raceTable(lock, c) + "\n"
@@ -28,7 +30,7 @@ func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text str
 	notKept := ""
 	switch {
 	case c.Rules == nil:
-	case slices.ContainsFunc(c.Races, func(f userlock.Finding) bool { return f.Verdict == verdict.NotJudged }):
+	case slices.ContainsFunc(c.Races, func(f findings.Finding) bool { return f.Verdict == verdict.NotJudged }):
 		// Most rules are not judged either.
 	case show.steps || show.rules:
 		text += "\n" + rulesText(c.Rules, show.rules)
@@ -42,7 +44,7 @@ func stepsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text str
 }
 
 // moreResults refers to the tables. The verdict holds must not suggest that the lock holds in every race.
-func moreResults(c userlock.Conclusion) string {
+func moreResults(c conclusion.Conclusion) string {
 	unpromised := map[string]bool{}
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
 		if !c.Counts(f) {
@@ -56,7 +58,7 @@ func moreResults(c userlock.Conclusion) string {
 }
 
 // sequencesText has the result of the sequences of calls.
-func sequencesText(c userlock.Conclusion) string {
+func sequencesText(c conclusion.Conclusion) string {
 	lines := ""
 	for _, f := range c.Sequences {
 		switch f.Verdict {
@@ -75,7 +77,7 @@ func sequencesText(c userlock.Conclusion) string {
 }
 
 // explorations says which promises hold in every interleaving.
-func explorations(c userlock.Conclusion) (text string) {
+func explorations(c conclusion.Conclusion) (text string) {
 	bounds, lines := "", ""
 	for i, f := range c.Explorations {
 		if bounds != f.Bounds.String() {
@@ -107,7 +109,7 @@ func explorations(c userlock.Conclusion) (text string) {
 }
 
 // promiseNames lists promises as an exploration has checked them.
-func promiseNames(f userlock.Finding, promises ...oracle.Invariant) string {
+func promiseNames(f findings.Finding, promises ...oracle.Invariant) string {
 	names := oracle.Names(promises, f.Bounds.OnlyCrashes)
 	for i, promise := range promises {
 		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
@@ -119,7 +121,7 @@ func promiseNames(f userlock.Finding, promises ...oracle.Invariant) string {
 
 // rulesText lists the general rules that the lock breaks. The conventions of this project take one line, or a list
 // as well if all is set.
-func rulesText(rules []userlock.Finding, all bool) string {
+func rulesText(rules []findings.Finding, all bool) string {
 	general, conventions := groupRules(rules)
 	text := i18n.Sprintf("General rules: %s.", general.counts())
 	if general.list != "" {
@@ -139,7 +141,7 @@ func rulesText(rules []userlock.Finding, all bool) string {
 }
 
 // rulesNotKept names the general rules that a lock that holds does not keep; "" if it keeps all.
-func rulesNotKept(rules []userlock.Finding) (text string) {
+func rulesNotKept(rules []findings.Finding) (text string) {
 	shared := ""
 	for _, f := range rules {
 		switch {
@@ -157,7 +159,7 @@ func rulesNotKept(rules []userlock.Finding) (text string) {
 	return shared + text
 }
 
-func groupRules(rules []userlock.Finding) (general, conventions ruleGroup) {
+func groupRules(rules []findings.Finding) (general, conventions ruleGroup) {
 	for _, f := range rules {
 		if f.Convention {
 			conventions.add(f)
@@ -174,7 +176,7 @@ type ruleGroup struct {
 	list                    string
 }
 
-func (g *ruleGroup) add(f userlock.Finding) {
+func (g *ruleGroup) add(f findings.Finding) {
 	switch f.Verdict {
 	case verdict.Holds:
 		g.kept++
@@ -211,7 +213,7 @@ func (g *ruleGroup) counts() string {
 
 // raceTable compares the verdicts of the races with those of two stages. It omits the races that need a method
 // that the lock does not have.
-func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
+func raceTable(lock userlock.Lock, c conclusion.Conclusion) string {
 	text := i18n.Text("| race | promise | this lock | stage 3 | stage 5 |")
 	switch {
 	case c.ServerRaces != nil && lock.Program != "":
@@ -221,7 +223,7 @@ func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
 	}
 	text += "\n|---|---|---|---|---|\n"
 	hasUncounted := false
-	result := func(f userlock.Finding) string {
+	result := func(f findings.Finding) string {
 		if c.Counts(f) {
 			return resultWord(f)
 		}
@@ -229,7 +231,7 @@ func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
 		return resultWord(f) + "*"
 	}
 	ranOnServer := func(race string) bool {
-		return slices.ContainsFunc(c.ServerRaces, func(f userlock.Finding) bool { return f.Race == race && f.Verdict != verdict.NotOffered })
+		return slices.ContainsFunc(c.ServerRaces, func(f findings.Finding) bool { return f.Race == race && f.Verdict != verdict.NotOffered })
 	}
 	for _, f := range c.Races {
 		race, _ := races.Find(f.Race)
@@ -261,7 +263,7 @@ func raceTable(lock userlock.Lock, c userlock.Conclusion) string {
 }
 
 // resultWord returns the verdict of a step, also if the process has ended during it.
-func resultWord(f userlock.Finding) string {
+func resultWord(f findings.Finding) string {
 	if f.Verdict == "" {
 		return i18n.Text("ended")
 	}
@@ -270,10 +272,10 @@ func resultWord(f userlock.Finding) string {
 
 // everydayTable lists the races beyond those of the course. If one ran in the simulation and on a server, it shows the worse
 // result.
-func everydayTable(c userlock.Conclusion, result func(userlock.Finding) string) (text string) {
+func everydayTable(c conclusion.Conclusion, result func(findings.Finding) string) (text string) {
 	all := slices.Concat(c.Races, c.ServerRaces)
 	for _, race := range append(races.All(), races.FixedSequences()...) {
-		var shown *userlock.Finding
+		var shown *findings.Finding
 		for i, f := range all {
 			showsBroken := shown != nil && shown.Verdict == verdict.Broken
 			if race.Further() && f.Race == race.Name && f.Verdict != verdict.NotOffered && !showsBroken {
@@ -291,7 +293,7 @@ func everydayTable(c userlock.Conclusion, result func(userlock.Finding) string) 
 }
 
 // otherViolations names the races in which the lock breaks a promise other than the one in their row of the table.
-func otherViolations(c userlock.Conclusion) (text string) {
+func otherViolations(c conclusion.Conclusion) (text string) {
 	names := map[oracle.Invariant][]string{}
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
 		race, _ := races.Find(f.Race)

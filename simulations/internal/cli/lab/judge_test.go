@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
@@ -57,7 +59,7 @@ func TestJudgeExplainsAWrongFolder(t *testing.T) {
 }
 
 func TestVerdictLine(t *testing.T) {
-	for want, c := range map[string]userlock.Conclusion{
+	for want, c := range map[string]conclusion.Conclusion{
 		"holds":                    {Verdict: verdict.Holds},
 		"BROKEN: owner-only, told": {Verdict: verdict.Broken, Broken: []oracle.Invariant{oracle.OwnerOnly, oracle.Told}},
 		"not judged: it waits":     {Verdict: verdict.NotJudged, Reason: "it waits"},
@@ -69,12 +71,12 @@ func TestVerdictLine(t *testing.T) {
 
 // A program in another language does not run in the process of the judge.
 func TestJudgeNamesTheCauseOfSkippedSteps(t *testing.T) {
-	judged := userlock.Judged{Incomplete: true, Crash: "it panics", Findings: []userlock.Finding{{Race: "misdelete", Verdict: verdict.Holds}}}
+	judged := findings.Judged{Incomplete: true, Crash: "it panics", Findings: []findings.Finding{{Race: "misdelete", Verdict: verdict.Holds}}}
 	lock := userlock.Lock{Folder: "mine"}
-	ofLock := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
+	ofLock := judgeText(lock, lock.Conclude(judged), detail{steps: true}, false)
 	lock = userlock.Lock{Program: "./mine"}
 	judged.Crash, judged.Reason = "", "the program has ended"
-	ofProgram := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
+	ofProgram := judgeText(lock, lock.Conclude(judged), detail{steps: true}, false)
 	golden.Require(t, "skipped-steps", ofLock+"\n"+ofProgram)
 }
 
@@ -84,17 +86,17 @@ var runWithTwoHolders = &verdict.Report{Trace: trace.Trace{{Believe: "AB"}}}
 func TestJudgeShowsVerdictsOfTheServerOnly(t *testing.T) {
 	const reason = "the simulation does not support FCALL"
 	lock := userlock.Lock{Folder: "mine"}
-	judged := userlock.Judged{Methods: []string{"TryLock", "Unlock"}, Key: "mine:order", Findings: []userlock.Finding{
+	judged := findings.Judged{Methods: []string{"TryLock", "Unlock"}, Key: "mine:order", Findings: []findings.Finding{
 		{Race: "misdelete", Verdict: verdict.NotJudged, Reason: reason},
 		{Bounds: &explorer.Bounds{Actors: 2}, Checked: []oracle.Invariant{oracle.OwnerOnly}, Verdict: verdict.NotJudged, Reason: reason},
 		{Race: "misdelete", OnServer: true, Verdict: verdict.Broken, Invariant: oracle.OwnerOnly, Run: runWithTwoHolders, Story: "A deletes the lock of B\n"},
 	}}
-	text := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
+	text := judgeText(lock, lock.Conclude(judged), detail{steps: true}, false)
 	require.Regexp(t, `(?m)^  misdelete .*not judged .*BROKEN$`, text)
 	golden.Require(t, "server-only", text)
 
 	judged.Findings = judged.Findings[:2]
-	text = judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
+	text = judgeText(lock, lock.Conclude(judged), detail{steps: true}, false)
 	require.NotContains(t, text, "misdelete")
 	require.True(t, strings.HasSuffix(text, "\nnot judged: "+reason+"\n"), text)
 }
@@ -102,16 +104,16 @@ func TestJudgeShowsVerdictsOfTheServerOnly(t *testing.T) {
 // A program that renews its lease has results only in real time.
 func TestJudgeShowsARaceInRealTime(t *testing.T) {
 	lock := userlock.Lock{Program: "./mine"}
-	judged := userlock.Judged{
+	judged := findings.Judged{
 		Methods: []string{"TryLock", "Unlock"}, RealTime: "the program sends EVAL between two calls", Promises: []oracle.Invariant{oracle.OwnerOnly},
-		Findings: []userlock.Finding{
+		Findings: []findings.Finding{
 			{Race: "misdelete", Verdict: verdict.NotOffered},
 			{Race: "overrun", Verdict: verdict.NotOffered},
 			{Race: "misdelete", OnServer: true, Verdict: verdict.Holds},
 			{Race: "overrun", OnServer: true, Verdict: verdict.Broken, Invariant: oracle.Exclusion},
 		},
 	}
-	text := judgeText(lock, judged.Conclude(lock), detail{steps: true}, false)
+	text := judgeText(lock, lock.Conclude(judged), detail{steps: true}, false)
 	require.Regexp(t, `(?m)^  race .* in real time$`, text)
 	require.Regexp(t, `(?m)^  misdelete .* –  .* holds$`, text)
 	require.Regexp(t, `(?m)^  overrun .* –  .* BROKEN\*$`, text)
@@ -120,24 +122,24 @@ func TestJudgeShowsARaceInRealTime(t *testing.T) {
 	for i := range judged.Findings[2:] {
 		judged.Findings[2+i].Verdict, judged.Findings[2+i].Reason = verdict.NotJudged, "there is no server"
 	}
-	require.Equal(t, verdict.NotJudged, judged.Conclude(lock).Verdict)
+	require.Equal(t, verdict.NotJudged, lock.Conclude(judged).Verdict)
 }
 
 // A race can break a promise that it is not about.
 func TestRaceTableNamesOtherPromises(t *testing.T) {
 	lock := userlock.Lock{Folder: "mine"}
-	judged := userlock.Judged{Methods: []string{"TryLock", "Unlock", "Lock"}, Findings: []userlock.Finding{
+	judged := findings.Judged{Methods: []string{"TryLock", "Unlock", "Lock"}, Findings: []findings.Finding{
 		{Race: "misdelete", Verdict: verdict.Broken, Invariant: oracle.OwnerOnly},
 		{Race: "handoff", Verdict: verdict.Broken, Invariant: oracle.OwnerOnly},
 		{Race: "holder-crash", Verdict: verdict.Broken, Invariant: oracle.OwnerOnly},
 		{Race: "wait-budget", Verdict: verdict.Holds},
 		{Bounds: &explorer.Bounds{Actors: 2}, Checked: []oracle.Invariant{oracle.OwnerOnly}, Verdict: verdict.Holds},
 	}}
-	require.Regexp(t, `handoff, holder-crash \w+ owner-only`, raceTable(lock, judged.Conclude(lock)))
+	require.Regexp(t, `handoff, holder-crash \w+ owner-only`, raceTable(lock, lock.Conclude(judged)))
 }
 
 func TestRulesText(t *testing.T) {
-	rules := []userlock.Finding{
+	rules := []findings.Finding{
 		{RuleName: "kept", Verdict: verdict.Holds},
 		{RuleName: "broken", Verdict: verdict.Broken, Rule: "The lock works.", Message: "second Unlock: expected an error, got no error\n", Asked: "contract/common.go:1",
 			Transcript: "    0s A    Unlock() = nil\n    0s A    Unlock() = nil\n"},
@@ -151,10 +153,10 @@ func TestRulesText(t *testing.T) {
 
 // The assumptions of the pass already say that TryLock waits, and the advice that it returns an error.
 func TestAPassDoesNotListTheRulesThatItExplainsElsewhere(t *testing.T) {
-	rule := userlock.Finding{Verdict: verdict.Broken, Rule: "TryLock returns false."}
-	require.Contains(t, rulesNotKept([]userlock.Finding{rule}), "TryLock")
+	rule := findings.Finding{Verdict: verdict.Broken, Rule: "TryLock returns false."}
+	require.Contains(t, rulesNotKept([]findings.Finding{rule}), "TryLock")
 	for _, rule.Cause = range []cause.Cause{cause.TryLockWaits, cause.RefusalIsError, cause.RefusalIsNil} {
-		require.Empty(t, rulesNotKept([]userlock.Finding{rule}))
+		require.Empty(t, rulesNotKept([]findings.Finding{rule}))
 	}
 }
 
@@ -163,7 +165,7 @@ func TestTheWarningAboutASlowProgramAppearsOnceAndNotInAReplay(t *testing.T) {
 		var out, notices strings.Builder
 		report := (&Lab{Out: &out, Notices: &notices}).judgeReporter(userlock.Lock{Race: race})
 		for range 2 {
-			report(userlock.Finding{Cause: cause.SlowProgram, Step: "It sleeps."})
+			report(findings.Finding{Cause: cause.SlowProgram, Step: "It sleeps."})
 		}
 		require.Equal(t, want, notices.String())
 		require.Empty(t, out.String(), "with FORMAT=json, it must have nothing but the result")
@@ -171,25 +173,25 @@ func TestTheWarningAboutASlowProgramAppearsOnceAndNotInAReplay(t *testing.T) {
 }
 
 // results returns one result of each kind, without a run of the judge.
-func results() []userlock.Judged {
+func results() []findings.Judged {
 	promises := []oracle.Invariant{oracle.OwnerOnly, oracle.NoOrphan}
-	with := func(findings ...userlock.Finding) userlock.Judged {
-		return userlock.Judged{Methods: []string{"TryLock", "Unlock"}, Ignored: []string{"Extend"}, Key: "mine:order", Promises: promises, Findings: findings}
+	with := func(all ...findings.Finding) findings.Judged {
+		return findings.Judged{Methods: []string{"TryLock", "Unlock"}, Ignored: []string{"Extend"}, Key: "mine:order", Promises: promises, Findings: all}
 	}
-	broken := func(race string, promise oracle.Invariant, why cause.Cause) userlock.Finding {
-		return userlock.Finding{Race: race, Verdict: verdict.Broken, Invariant: promise, Cause: why, Run: runWithTwoHolders, Story: "(" + race + ")\n"}
+	broken := func(race string, promise oracle.Invariant, why cause.Cause) findings.Finding {
+		return findings.Finding{Race: race, Verdict: verdict.Broken, Invariant: promise, Cause: why, Run: runWithTwoHolders, Story: "(" + race + ")\n"}
 	}
-	holds := userlock.Finding{Race: "misdelete", Verdict: verdict.Holds}
-	explored := userlock.Finding{Bounds: &explorer.Bounds{Actors: 2}, Checked: promises, Verdict: verdict.Holds, Schedules: 44}
-	sequences := userlock.Finding{Sequences: true, Checked: promises, Verdict: verdict.Holds, Schedules: 1200, Length: 4}
-	rule := userlock.Finding{RuleName: "two-names", Verdict: verdict.Broken, Rule: "A.", Message: "B", Asked: "contract/common.go:1"}
-	reentrant := userlock.Finding{RuleName: "a shared lock", SharesObject: true, Cause: cause.Reentrant, Verdict: verdict.Broken, Rule: "C.", Message: "D", Asked: rule.Asked}
-	tooMany := userlock.Finding{Bounds: explored.Bounds, Checked: promises, Verdict: verdict.Stopped}
-	return []userlock.Judged{
+	holds := findings.Finding{Race: "misdelete", Verdict: verdict.Holds}
+	explored := findings.Finding{Bounds: &explorer.Bounds{Actors: 2}, Checked: promises, Verdict: verdict.Holds, Schedules: 44}
+	sequences := findings.Finding{Sequences: true, Checked: promises, Verdict: verdict.Holds, Schedules: 1200, Length: 4}
+	rule := findings.Finding{RuleName: "two-names", Verdict: verdict.Broken, Rule: "A.", Message: "B", Asked: "contract/common.go:1"}
+	reentrant := findings.Finding{RuleName: "a shared lock", SharesObject: true, Cause: cause.Reentrant, Verdict: verdict.Broken, Rule: "C.", Message: "D", Asked: rule.Asked}
+	tooMany := findings.Finding{Bounds: explored.Bounds, Checked: promises, Verdict: verdict.Stopped}
+	return []findings.Judged{
 		with(holds, broken("overrun", oracle.Exclusion, ""), explored, sequences, rule),
 		with(broken("crash-before-expire", oracle.NoOrphan, ""), broken("misdelete", oracle.OwnerOnly, ""), explored, rule),
 		with(broken("misdelete", oracle.Sound, cause.DoesNotRelease), broken("handoff", oracle.Sound, cause.DoesNotRelease), rule),
-		with(userlock.Finding{Race: "misdelete", Verdict: verdict.NotJudged, Cause: cause.MissingFeature, Reason: "HPEXPIRE?"}),
+		with(findings.Finding{Race: "misdelete", Verdict: verdict.NotJudged, Cause: cause.MissingFeature, Reason: "HPEXPIRE?"}),
 		with(holds, explored, sequences, reentrant),
 		with(broken("crash-before-expire", oracle.NoOrphan, ""), tooMany),
 	}
@@ -202,7 +204,7 @@ func TestJudgeResultIsShort(t *testing.T) {
 		i18n.Use(language)
 		all := ""
 		for _, judged := range results() {
-			c := judged.Conclude(lock)
+			c := lock.Conclude(judged)
 			text := judgeText(lock, c, detail{}, false)
 			require.LessOrEqual(t, strings.Count(text, "\n"), 29, text)
 			for line := range strings.SplitSeq(text, "\n") {
@@ -223,7 +225,7 @@ func TestJudgeResultIsShort(t *testing.T) {
 func TestJudgeShowsDetailsOnRequest(t *testing.T) {
 	lock := userlock.Lock{Folder: "mine"}
 	text := func(result int, show detail) string {
-		return judgeText(lock, results()[result].Conclude(lock), show, false)
+		return judgeText(lock, lock.Conclude(results()[result]), show, false)
 	}
 	require.Regexp(t, `(?s)overrun .*BROKEN\*.*1,200.*\n- B\n`, text(0, detail{steps: true}))
 	require.Contains(t, text(0, detail{rules: true}), "\n- B\n")
@@ -238,7 +240,7 @@ func TestEveryKindOfViolationHasARunInJSON(t *testing.T) {
 	}
 	const transcript = "     …\n    0s B    DEL name -> 1\n  0.5s B    TryLock(10s) = true, nil\n"
 	lock := userlock.Lock{Folder: "mine"}
-	for name, f := range map[string]userlock.Finding{
+	for name, f := range map[string]findings.Finding{
 		"a race":         {Race: "gc-pause", Invariant: oracle.OwnerOnly, Run: run("")},
 		"an exploration": {Bounds: &explorer.Bounds{}, Invariant: oracle.OwnerOnly, Run: run("AB")},
 		"a sequence":     {Sequences: true, Invariant: oracle.OwnerOnly, Run: run("calls:a.try")},
@@ -246,8 +248,8 @@ func TestEveryKindOfViolationHasARunInJSON(t *testing.T) {
 		"a panic":        {RuleName: "two names", Rule: "A.", Cause: cause.Panic, Transcript: transcript, Run: &verdict.Report{}},
 	} {
 		f.Verdict = verdict.Broken
-		judged := userlock.Judged{Promises: []oracle.Invariant{oracle.OwnerOnly}, Findings: []userlock.Finding{{Race: "misdelete", Verdict: verdict.Holds}, f}}
-		c := judged.Conclude(lock)
+		judged := findings.Judged{Promises: []oracle.Invariant{oracle.OwnerOnly}, Findings: []findings.Finding{{Race: "misdelete", Verdict: verdict.Holds}, f}}
+		c := lock.Conclude(judged)
 		v := violationAsJSON(lock, c, c.Violations[0])
 		require.NotEqual(t, v.Race == "", v.Schedule == "", name)
 		require.Regexp(t, "^make replay .*(RACE="+v.Race+"|SCHEDULE="+v.Schedule+")$", v.Replay, name)
@@ -268,13 +270,13 @@ func TestOnlyThePlainCommandStopsEarly(t *testing.T) {
 
 // Without a terminal, these lines stay in the output.
 func TestProgressSaysThatItIsNoResult(t *testing.T) {
-	for _, f := range []userlock.Finding{{Step: "misdelete"}, {RuleName: "two names"}, {Sequences: true}, {Bounds: &explorer.Bounds{}}} {
+	for _, f := range []findings.Finding{{Step: "misdelete"}, {RuleName: "two names"}, {Sequences: true}, {Bounds: &explorer.Bounds{}}} {
 		require.Regexp(t, "^In progress: .", progressOf(userlock.Lock{}, f))
 	}
 }
 
 func TestProgressShowsAFigureThatKeepsGrowing(t *testing.T) {
-	f := userlock.Finding{Bounds: &explorer.Bounds{}, Schedules: math.MaxInt, Commands: 12345}
+	f := findings.Finding{Bounds: &explorer.Bounds{}, Schedules: math.MaxInt, Commands: 12345}
 	require.Equal(t, "In progress: every interleaving: 12,345 commands so far", progressOf(userlock.Lock{}, f))
 }
 

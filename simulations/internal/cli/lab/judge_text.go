@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -22,7 +24,7 @@ type detail struct {
 }
 
 // judgeText is what make judge prints.
-func judgeText(lock userlock.Lock, c userlock.Conclusion, show detail, colours markdown.Colours) string {
+func judgeText(lock userlock.Lock, c conclusion.Conclusion, show detail, colours markdown.Colours) string {
 	if len(c.Findings) == 0 {
 		return withoutRun(c, colours)
 	}
@@ -30,7 +32,7 @@ func judgeText(lock userlock.Lock, c userlock.Conclusion, show detail, colours m
 }
 
 // withoutRun explains why there is no run to show: the lock does not compile, ends the process, or cannot be judged.
-func withoutRun(c userlock.Conclusion, colours markdown.Colours) string {
+func withoutRun(c conclusion.Conclusion, colours markdown.Colours) string {
 	text := ""
 	switch {
 	case c.Compiler != "":
@@ -42,7 +44,7 @@ func withoutRun(c userlock.Conclusion, colours markdown.Colours) string {
 }
 
 // ending has the advice and the verdict. A reason that does not fit into the last line stands above the advice.
-func ending(c userlock.Conclusion, colours markdown.Colours) (text string) {
+func ending(c conclusion.Conclusion, colours markdown.Colours) (text string) {
 	if c.Verdict == verdict.NotJudged && !reasonFits(c) {
 		text = longReason(c.Reason) + "\n"
 	}
@@ -53,12 +55,12 @@ func ending(c userlock.Conclusion, colours markdown.Colours) (text string) {
 }
 
 // verdictLine is the last line.
-func verdictLine(c userlock.Conclusion) string {
+func verdictLine(c conclusion.Conclusion) string {
 	switch c.Verdict {
 	case verdict.Broken:
 		line := i18n.Sprintf("BROKEN: %s", list(c.Broken))
 		if len(c.Violations) > 0 {
-			line += " (" + c.Violations[0].Consequence().Word() + ")"
+			line += " (" + conclusion.ConsequenceOf(c.Violations[0]).Word() + ")"
 		}
 		return line
 	case verdict.Holds:
@@ -73,7 +75,7 @@ func verdictLine(c userlock.Conclusion) string {
 	return c.Verdict.Word()
 }
 
-func reasonFits(c userlock.Conclusion) bool {
+func reasonFits(c conclusion.Conclusion) bool {
 	return drawing.Width(i18n.Sprintf("not judged: %s", c.Reason)) <= markdown.Width && !strings.Contains(c.Reason, "\n")
 }
 
@@ -89,9 +91,9 @@ func longReason(reason string) string {
 
 // beforeVerdict is everything before the advice, as Markdown. What explains the verdict comes last, because that
 // is what a terminal shows.
-func beforeVerdict(lock userlock.Lock, c userlock.Conclusion, show detail) string {
+func beforeVerdict(lock userlock.Lock, c conclusion.Conclusion, show detail) string {
 	text := fmt.Sprintf("# %s\n\n", c.Folder)
-	hasResult := func(f userlock.Finding) bool {
+	hasResult := func(f findings.Finding) bool {
 		return f.Verdict != verdict.NotJudged && f.Verdict != verdict.NotOffered
 	}
 	if c.Verdict == verdict.NotJudged && !slices.ContainsFunc(slices.Concat(c.Races, c.ServerRaces), hasResult) {
@@ -112,7 +114,7 @@ func beforeVerdict(lock userlock.Lock, c userlock.Conclusion, show detail) strin
 }
 
 // aboutLock says what the judge has found out about the lock, and how it has run it.
-func aboutLock(c userlock.Conclusion) (text string) {
+func aboutLock(c conclusion.Conclusion) (text string) {
 	switch methods := strings.Join(c.Methods, ", "); {
 	case c.Key != "":
 		text = paragraph(i18n.Sprintf("Methods: %s. Key: `%s`", methods, c.Key))
@@ -129,12 +131,12 @@ func aboutLock(c userlock.Conclusion) (text string) {
 }
 
 // violationsText shows the worst violation, next to the advice. Before it, it names or shows the others.
-func violationsText(lock userlock.Lock, c userlock.Conclusion, show detail) (text string) {
+func violationsText(lock userlock.Lock, c conclusion.Conclusion, show detail) (text string) {
 	shown := c.Violations
 	if len(shown) > 1 && !show.steps {
 		var others []string
 		for _, f := range shown[1:] {
-			others = append(others, i18n.Sprintf("%s (consequence: %s)", f.Invariant, f.Consequence().Word()))
+			others = append(others, i18n.Sprintf("%s (consequence: %s)", f.Invariant, conclusion.ConsequenceOf(f).Word()))
 		}
 		text = paragraph(i18n.Sprintf("The worst violation follows. Other broken promises: %s.", strings.Join(others, ", ")))
 		shown = shown[:1]
@@ -148,14 +150,14 @@ func violationsText(lock userlock.Lock, c userlock.Conclusion, show detail) (tex
 // paragraph returns a text after an empty line.
 func paragraph(text string) string { return "\n" + text + "\n" }
 
-func consequenceOf(f userlock.Finding) string {
-	return i18n.Sprintf("Consequence: %s.", f.Consequence().Word())
+func consequenceOf(f findings.Finding) string {
+	return i18n.Sprintf("Consequence: %s.", conclusion.ConsequenceOf(f).Word())
 }
 
 // violationText shows a run that breaks a promise, its consequence, and how to repeat it.
-func violationText(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding) string {
+func violationText(lock userlock.Lock, c conclusion.Conclusion, f findings.Finding) string {
 	text := runBlock(strings.TrimRight(f.Story, "\n") + "\n" + consequenceOf(f) + "\n")
-	if remark := f.Remark(); remark != "" {
+	if remark := conclusion.Remark(f); remark != "" {
 		text += paragraph(remark)
 	}
 	text += "\n" + markdown.Fence("text", commands.Fold(markdown.Width-4, i18n.Text("Again: "), replayLockCommand(lock, c, f))+"\n")
@@ -166,7 +168,7 @@ func violationText(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding
 }
 
 // skippedSteps says that steps are missing. A program in another language cannot end the process of the judge.
-func skippedSteps(lock userlock.Lock, c userlock.Conclusion) string {
+func skippedSteps(lock userlock.Lock, c conclusion.Conclusion) string {
 	if lock.Program != "" || c.Reason != "" {
 		return i18n.Text("The judge skipped the remaining steps.")
 	}
@@ -175,7 +177,7 @@ func skippedSteps(lock userlock.Lock, c userlock.Conclusion) string {
 
 // replayLockCommand returns the command that repeats the run of a finding. If that is neither a race nor a schedule, a
 // violation is repeated by judging the lock again, and other findings have no command.
-func replayLockCommand(lock userlock.Lock, c userlock.Conclusion, f userlock.Finding) string {
+func replayLockCommand(lock userlock.Lock, c conclusion.Conclusion, f findings.Finding) string {
 	switch {
 	case f.Replay() == "" && f.Verdict == verdict.Broken:
 		return commands.Make("judge", c.Argument)

@@ -188,7 +188,7 @@ func isTerminal(stream any) bool {
 		stream = wrapper.Reader
 	}
 	file, ok := stream.(*os.File)
-	return ok && markdown.IsTerminal(file)
+	return ok && terminal.IsTerminal(file)
 }
 
 // subjects returns all locks that STAGE can name.

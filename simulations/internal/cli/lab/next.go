@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/commands"
@@ -14,7 +14,7 @@ import (
 )
 
 // checker judges the reader's code, as runExercise does.
-type checker func(workshop.Exercise, workshop.Request) (userlock.Judged, error)
+type checker func(workshop.Exercise, workshop.Request) (findings.Judged, error)
 
 // visit is one call of make next. A method that shows a part of the course returns its ending: what the reader does then.
 type visit struct {

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/powershell"
 	"redislocklab/simulations/internal/ui/commands"
@@ -62,7 +62,7 @@ func (v *visit) joinAtExercise(lines int) (ending string, err error) {
 	return v.introduce(e, false)
 }
 
-func (v *visit) judgeExercise(e workshop.Exercise) (userlock.Judged, error) {
+func (v *visit) judgeExercise(e workshop.Exercise) (findings.Judged, error) {
 	v.showBusy(i18n.Text("building and testing your lock"))
 	return v.check(e, workshop.Request{})
 }
@@ -161,7 +161,7 @@ func (v *visit) checkExercise(lines int) (ending string, err error) {
 
 // afterPass says that these files solve the exercise of the first stop, and goes on: to the next exercise of the lesson, or
 // else to its second part.
-func (v *visit) afterPass(solved userlock.Files) (ending string, err error) {
+func (v *visit) afterPass(solved findings.Files) (ending string, err error) {
 	here := v.stops[0]
 	e, number := *here.exercise, fmt.Sprint(here.exercise.Number)
 	pass := i18n.Sprintf("Exercise %d is solved. `%s` shows what was tested, and `%s` compares your code with the answer.",

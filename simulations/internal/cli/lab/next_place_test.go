@@ -12,7 +12,7 @@ import (
 
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -63,9 +63,9 @@ func TestStricterCheckKeepsTheFilesAndThePlace(t *testing.T) {
 	l.solve(2)
 	l.solve(3)
 	before := l.files()
-	rejectAll := func(e workshop.Exercise, request workshop.Request) (userlock.Judged, error) {
+	rejectAll := func(e workshop.Exercise, request workshop.Request) (findings.Judged, error) {
 		judged, err := l.check(e, request)
-		judged.Findings = []userlock.Finding{{Step: "check", Verdict: verdict.Broken, Rule: "a new rule"}}
+		judged.Findings = []findings.Finding{{Step: "check", Verdict: verdict.Broken, Rule: "a new rule"}}
 		return judged, err
 	}
 	for _, c := range []struct {
@@ -159,7 +159,7 @@ func TestFailureInTheCourseHasNoLaterTerms(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		run := verdict.Report{Verdict: verdict.Broken, Trace: trace.Trace{{Kind: trace.Failed, Actor: "A", Call: "TryLock", Error: "no"}}}
 		run.Violation = oracle.Violation{Invariant: oracle.Exclusion, Text: "SENTENCE"}
-		judged := userlock.Judged{Findings: []userlock.Finding{
+		judged := findings.Judged{Findings: []findings.Finding{
 			{Step: "every interleaving", Bounds: &explorer.Bounds{}, Verdict: verdict.Broken, Invariant: oracle.Exclusion, Run: &run},
 		}}
 		for _, e := range []workshop.Exercise{workshop.All()[0], workshop.All()[9]} {

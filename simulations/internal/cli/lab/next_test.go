@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/course/workshop"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/testlevel"
@@ -50,17 +50,17 @@ func newLearner(t *testing.T, lab testLab) *learner {
 	return l
 }
 
-func (l *learner) check(e workshop.Exercise, _ workshop.Request) (userlock.Judged, error) {
+func (l *learner) check(e workshop.Exercise, _ workshop.Request) (findings.Judged, error) {
 	l.checked = append(l.checked, e.Number)
 	files, err := e.ReaderFiles(l.Root)
 	require.NoError(l.T, err)
 	answer, err := e.Solution(l.Root)
-	finding := userlock.Finding{Step: "check", Verdict: l.unsolved, Reason: strings.Repeat("a long reason ", 300)}
+	finding := findings.Finding{Step: "check", Verdict: l.unsolved, Reason: strings.Repeat("a long reason ", 300)}
 	finding.Story = finding.Reason
 	if string(files[e.File()]) == string(answer[e.File()]) {
 		finding.Verdict = verdict.Holds
 	}
-	return userlock.Judged{Files: files, Findings: []userlock.Finding{finding}}, err
+	return findings.Judged{Files: files, Findings: []findings.Finding{finding}}, err
 }
 
 func (l *learner) solve(number int) {

@@ -76,7 +76,7 @@ func (l *Lab) playLock(args arguments) error {
 	case err != nil:
 		return err
 	case !judged.Ran():
-		return l.printWithoutRun(judged.Conclude(lock))
+		return l.printWithoutRun(lock.Conclude(judged))
 	}
 	return l.endGame(end, args.moves)
 }

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/examine"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/powershell"
 	"redislocklab/simulations/internal/ui/commands"
@@ -24,7 +24,7 @@ import (
 // Main runs the lab's program with the arguments of its command line, and ends it. The command runs as a test,
 // because the controlled clock of testing/synctest needs a *testing.T.
 func Main(args []string) {
-	userlock.Main()
+	examine.Main()
 	call, fromMake := commands.ReadMakeCall(args)
 	if fromMake {
 		args = argumentsFromMake(call)

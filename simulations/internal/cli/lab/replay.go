@@ -8,7 +8,7 @@ import (
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/check/races"
 	"redislocklab/simulations/internal/check/schedule"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -67,16 +67,16 @@ func (l *Lab) replayLock(args arguments) error {
 		return err
 	}
 	if !judged.Ran() {
-		return l.printWithoutRun(judged.Conclude(lock))
+		return l.printWithoutRun(lock.Conclude(judged))
 	}
 	last := judged.Last()
 	if last.Verdict == verdict.NotOffered && lock.Schedule != "" { // the schedule does not fit the lock
 		return errors.New(strings.TrimSpace(last.Story))
 	}
-	if remark := last.Remark(); remark != "" && lock.Race == races.LastMoment.Name { // its timeline alone would mislead
+	if remark := conclusion.Remark(last); remark != "" && lock.Race == races.LastMoment.Name { // its timeline alone would mislead
 		last.Story += "\n" + drawing.Fill(markdown.Width-4, remark)
 	}
-	c := judged.Conclude(lock)
+	c := lock.Conclude(judged)
 	if last.Cause == cause.NeedsWaitContext { // a timeline shows no contexts
 		for _, advice := range c.Guidance {
 			last.Story += "\n" + drawing.Fill(markdown.Width-4, advice)
@@ -87,7 +87,7 @@ func (l *Lab) replayLock(args arguments) error {
 
 // printWithoutRun explains why there is no run to show. A lock that ends the process breaks the promise sound:
 // this wins a game, and is the result of a replay.
-func (l *Lab) printWithoutRun(c userlock.Conclusion) error {
+func (l *Lab) printWithoutRun(c conclusion.Conclusion) error {
 	_, err := fmt.Fprint(l.Out, withoutRun(c, l.colours))
 	if c.Verdict == verdict.NotJudged {
 		return notJudged

@@ -12,6 +12,8 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/races"
 	"redislocklab/simulations/internal/cli/report"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -76,7 +78,7 @@ func (l *Lab) reportLock(args arguments) error {
 	if err != nil {
 		return err
 	}
-	result := judged.Conclude(lock)
+	result := lock.Conclude(judged)
 	if len(result.Findings) == 0 && result.Verdict == verdict.NotJudged {
 		return l.printWithoutRun(result)
 	}
@@ -85,13 +87,13 @@ func (l *Lab) reportLock(args arguments) error {
 
 // lockReport makes the page about a lock of the user.
 type lockReport struct {
-	userlock.Conclusion
+	conclusion.Conclusion
 	lock   userlock.Lock
 	source string // the folder of the source code; "" if the lock is not written in Go
 }
 
 // lockPage shows how the lock breaks its promises, and compares it with two stages.
-func (l *Lab) lockPage(lock userlock.Lock, c userlock.Conclusion) report.Page {
+func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page {
 	r := lockReport{Conclusion: c, lock: lock, source: lock.Folder}
 	if r.source != "" && !filepath.IsAbs(r.source) {
 		r.source = filepath.Join(cmp.Or(l.Dir, l.Root), r.source)
@@ -154,8 +156,8 @@ func (r lockReport) raceTable(l *Lab) report.Table {
 	for _, f := range r.Races {
 		row := []report.Run{r.run(f)}
 		if r.ServerRaces != nil {
-			onServer := userlock.Finding{Race: f.Race, OnServer: true, Verdict: verdict.NotOffered, Reason: i18n.Text("the race is only simulated")}
-			if i := slices.IndexFunc(r.ServerRaces, func(other userlock.Finding) bool { return other.Race == f.Race }); i >= 0 {
+			onServer := findings.Finding{Race: f.Race, OnServer: true, Verdict: verdict.NotOffered, Reason: i18n.Text("the race is only simulated")}
+			if i := slices.IndexFunc(r.ServerRaces, func(other findings.Finding) bool { return other.Race == f.Race }); i >= 0 {
 				onServer = r.ServerRaces[i]
 			}
 			row = append(row, r.run(onServer))
@@ -177,7 +179,7 @@ func (r lockReport) raceTable(l *Lab) report.Table {
 const realServer = " (real server)"
 
 // run returns the run of a race, or the one that an exploration has found.
-func (r lockReport) run(f userlock.Finding) report.Run {
+func (r lockReport) run(f findings.Finding) report.Run {
 	run := report.Run{Race: f.Race, Lock: r.Folder, Again: replayLockCommand(r.lock, r.Conclusion, f), Folder: r.source, NotPromised: !r.Counts(f)}
 	if f.OnServer {
 		run.Lock += realServer

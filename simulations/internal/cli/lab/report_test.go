@@ -16,6 +16,7 @@ import (
 	"redislocklab/simulations/beyond"
 	"redislocklab/simulations/internal/check/races"
 	"redislocklab/simulations/internal/cli/report"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/support/testlevel"
@@ -31,7 +32,7 @@ func TestReportLock(t *testing.T) {
 		require.NoError(t, err)
 		judged, err := lab.runLock(lock)
 		require.NoError(t, err)
-		page := lab.lockPage(lock, judged.Conclude(lock))
+		page := lab.lockPage(lock, lock.Conclude(judged))
 		lab.requireValidCommands(page)
 		return page
 	}
@@ -108,25 +109,25 @@ func shellWords(line string) (words []string) {
 // The lab runs in the lock's folder here, so a stage's name alone is not a valid LOCK.
 func TestReportHasAValidCommandForEveryRace(t *testing.T) {
 	run := simulations.Play(t, simulations.Scenarios()[0], simulations.Stages()[2]) // any run will do
-	var judged userlock.Judged
+	var judged findings.Judged
 	for _, race := range races.All() {
-		judged.Findings = append(judged.Findings, userlock.Finding{Race: race.Name, Verdict: run.Verdict, Run: &run})
+		judged.Findings = append(judged.Findings, findings.Finding{Race: race.Name, Verdict: run.Verdict, Run: &run})
 	}
 	lab, lock := newLab(t), userlock.Lock{Folder: "."}
 	lab.Dir = filepath.Join(lab.Root, "stage1_setnx")
-	checked := lab.requireValidCommands(lab.lockPage(lock, judged.Conclude(lock)))
+	checked := lab.requireValidCommands(lab.lockPage(lock, lock.Conclude(judged)))
 	require.Greater(t, checked, 2*len(races.All()))
 }
 
 // Stage 3 holds in long-work only because its work is short.
 func TestReportComparesAWatchdogWithStage5(t *testing.T) {
 	run := simulations.Play(t, simulations.Scenarios()[1], simulations.Stages()[0]) // any run with a violation
-	judged := userlock.Judged{
+	judged := findings.Judged{
 		Renews: []string{"TryLock"}, Promises: []oracle.Invariant{oracle.OwnerOnly},
-		Findings: []userlock.Finding{{Race: "long-work", Verdict: run.Verdict, Invariant: oracle.OwnerOnly, Run: &run}},
+		Findings: []findings.Finding{{Race: "long-work", Verdict: run.Verdict, Invariant: oracle.OwnerOnly, Run: &run}},
 	}
 	lock := userlock.Lock{Folder: "mine"}
-	page := newLab(t).lockPage(lock, judged.Conclude(lock))
+	page := newLab(t).lockPage(lock, lock.Conclude(judged))
 	require.Equal(t, "stage5_renewal", page.Highlights[0].Runs[1].Lock)
 }
 

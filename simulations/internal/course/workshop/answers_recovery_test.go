@@ -8,7 +8,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/contract"
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
 )
@@ -190,7 +190,7 @@ func TestRecoveryIsCheckedLast(t *testing.T) {
 func TestReplayOfAFaultBlamesOnlyAWrongLock(t *testing.T) {
 	testlevel.Long(t)
 	for _, exercise := range []int{3, 7} {
-		run := func(a answer, schedule string) userlock.Finding {
+		run := func(a answer, schedule string) findings.Finding {
 			judged, err := All()[exercise-1].Run(t.Context(), root, Request{Files: a.files(t), Schedule: schedule})
 			require.NoError(t, err)
 			require.NotEmpty(t, judged.Last().Verdict, judged.Compiler)

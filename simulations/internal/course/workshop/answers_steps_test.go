@@ -242,6 +242,6 @@ func TestAnswerToExercise5PassesTheJudge(t *testing.T) {
 	lock.Bounds.Check = []oracle.Invariant{oracle.OwnerOnly, oracle.Exclusion, oracle.Told}
 	judged, err := lock.Run(t.Context(), root, nil)
 	require.NoError(t, err)
-	conclusion := judged.Conclude(lock)
+	conclusion := lock.Conclude(judged)
 	require.Equal(t, verdict.Holds, conclusion.Verdict, "%s %v", conclusion.Reason, conclusion.Broken)
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
@@ -34,7 +35,7 @@ type answer struct {
 	solved   bool // the edits apply to the exercise's answer
 	own      bool // the edits apply to testdata/own_lock.go.txt, which solves exercise 3 with other names than the starters
 
-	carried userlock.Files // the edits apply to these files, unless it is nil
+	carried findings.Files // the edits apply to these files, unless it is nil
 
 	breaks   string // the step at which it ends
 	rule     string // part of the rule that it breaks there
@@ -138,7 +139,7 @@ func checkAnswers(t *testing.T, all []answer) {
 }
 
 // files returns the starter of the exercise with the edits.
-func (a answer) files(t *testing.T) userlock.Files {
+func (a answer) files(t *testing.T) findings.Files {
 	e := All()[a.exercise-1]
 	files, err := e.Starter(root)
 	require.NoError(t, err)

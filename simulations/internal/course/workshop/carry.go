@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"slices"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/atomicfile"
 	"redislocklab/simulations/internal/support/sourcecode"
 )
@@ -21,7 +21,7 @@ var ErrChanged = errors.New("the exercise is no longer its starter")
 // Carry replaces the starter of the exercise to with the reader's solution of e. solved has the files that were judged.
 // It changes nothing and returns ErrChanged if the reader has changed or added a file there. After an interruption,
 // another call completes the copy.
-func (e Exercise) Carry(root string, solved userlock.Files, to Exercise) error {
+func (e Exercise) Carry(root string, solved findings.Files, to Exercise) error {
 	steps, err := e.carrySteps(root, solved, to)
 	if err != nil {
 		return err
@@ -36,7 +36,7 @@ func (e Exercise) Carry(root string, solved userlock.Files, to Exercise) error {
 
 // carrySteps returns the writes that the copy still needs. Each is atomic, so that every file is always either that of
 // the starter or that of the copy. The file to edit comes last.
-func (e Exercise) carrySteps(root string, solved userlock.Files, to Exercise) (steps []func() error, err error) {
+func (e Exercise) carrySteps(root string, solved findings.Files, to Exercise) (steps []func() error, err error) {
 	starter, err := to.Starter(root)
 	if err != nil {
 		return nil, err
@@ -77,7 +77,7 @@ func (e Exercise) carrySteps(root string, solved userlock.Files, to Exercise) (s
 }
 
 // carried returns the files with which the reader begins the exercise to, whose starter is next.
-func (e Exercise) carried(root string, solved userlock.Files, to Exercise, next userlock.Files) (userlock.Files, error) {
+func (e Exercise) carried(root string, solved findings.Files, to Exercise, next findings.Files) (findings.Files, error) {
 	starter, err := e.Starter(root)
 	if err != nil {
 		return nil, err
@@ -125,7 +125,7 @@ func withoutTask(text, starter []byte) []byte {
 }
 
 // withEmbedded returns the files, and those that they embed. These can have any name, and be in a subfolder.
-func (e Exercise) withEmbedded(root string, files userlock.Files) (userlock.Files, error) {
+func (e Exercise) withEmbedded(root string, files findings.Files) (findings.Files, error) {
 	all, folder := maps.Clone(files), os.DirFS(e.path(root, ""))
 	add := func(name string, entry fs.DirEntry, err error) error {
 		if _, known := all[name]; err != nil || known || entry.IsDir() {
@@ -148,7 +148,7 @@ func (e Exercise) withEmbedded(root string, files userlock.Files) (userlock.File
 }
 
 // sameFile reports whether a file has the same text in both sets, or is in neither.
-func sameFile(a, b userlock.Files, name string) bool {
+func sameFile(a, b findings.Files, name string) bool {
 	first, inA := a[name]
 	second, inB := b[name]
 	return inA == inB && bytes.Equal(first, second)

@@ -10,13 +10,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/atomicfile"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
 // ownLock solves nothing, but has every kind of file.
-var ownLock = userlock.Files{
+var ownLock = findings.Files{
 	"lock.go":         []byte("// Exercise 3: old.\n//\n// The old task.\npackage exercise\n\n//go:embed scripts\nvar mine embed.FS\n"),
 	"helper.go":       []byte("package exercise\n"),
 	"unlock.lua":      []byte("-- my script\n"),
@@ -24,7 +24,7 @@ var ownLock = userlock.Files{
 }
 
 // beforeCarry returns a folder with these files in exercise 3, and the starter in exercise 4.
-func beforeCarry(t *testing.T, own userlock.Files) (root string, from, to Exercise, solved userlock.Files) {
+func beforeCarry(t *testing.T, own findings.Files) (root string, from, to Exercise, solved findings.Files) {
 	root, from, to = t.TempDir(), Exercises()[2], Exercises()[3]
 	for _, stage := range []string{from.From, filepath.Dir(from.Folder), filepath.Dir(to.Folder)} {
 		require.NoError(t, os.CopyFS(filepath.Join(root, stage), os.DirFS(filepath.Join("../../../..", stage))))
@@ -41,7 +41,7 @@ func beforeCarry(t *testing.T, own userlock.Files) (root string, from, to Exerci
 	return root, from, to, solved
 }
 
-func filesOf(t *testing.T, e Exercise, root string) userlock.Files {
+func filesOf(t *testing.T, e Exercise, root string) findings.Files {
 	files, err := e.ReaderFiles(root)
 	require.NoError(t, err)
 	files, err = e.withEmbedded(root, files)
@@ -83,7 +83,7 @@ func TestCarryLeavesNoOldTodoAndNoUnusedScript(t *testing.T) {
 // After an interruption at any step, the next call completes the copy, unless the reader has changed any file meanwhile.
 func TestCarryAfterAnInterruption(t *testing.T) {
 	testlevel.Long(t)
-	for _, own := range []userlock.Files{ownLock, {"helper.go": ownLock["helper.go"]}} {
+	for _, own := range []findings.Files{ownLock, {"helper.go": ownLock["helper.go"]}} {
 		root, from, to, solved := beforeCarry(t, own)
 		all, err := from.carrySteps(root, solved, to)
 		require.NoError(t, err)

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/sourcecode"
 )
@@ -27,7 +27,7 @@ type source struct {
 
 // parse returns the Go files that the compiler would read, in the order of their names. It returns false after a syntax
 // error, which the compiler explains.
-func parse(files userlock.Files) (s source, valid bool) {
+func parse(files findings.Files) (s source, valid bool) {
 	compiler := build.Default
 	compiler.OpenFile = func(name string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(files[name])), nil }
 	s.positions = token.NewFileSet()

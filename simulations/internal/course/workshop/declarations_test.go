@@ -8,14 +8,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 )
 
 const rightLock = "func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error { return nil }\n"
 
 // withCode returns the files of an exercise with a reader's own lock, and more code in another file.
-func withCode(t *testing.T, exercise int, name, code string) userlock.Files {
+func withCode(t *testing.T, exercise int, name, code string) findings.Files {
 	return answer{exercise: exercise, own: true, edits: []edit{{"new " + name, code}}}.files(t)
 }
 
@@ -73,7 +73,7 @@ func TestOtherSpellingsOfASignatureAreAccepted(t *testing.T) {
 		require.False(t, refused, code)
 	}
 	embedding := header + "type Mine struct{ *waiter }\ntype waiter struct{}\nfunc New() *Mine\nfunc (*waiter) Lock(context.Context, time.Duration) error"
-	_, refused := All()[3].refuse(Request{Files: userlock.Files{"lock.go": []byte(embedding)}})
+	_, refused := All()[3].refuse(Request{Files: findings.Files{"lock.go": []byte(embedding)}})
 	require.False(t, refused)
 }
 

@@ -57,7 +57,7 @@
 // task state a symptom, the TODO is the first line of the function, and the first hint names the mistake.
 //
 // The entry of a lock in list.go names the stage that it is based on, its races and explorations, and the rules of the contract
-// that it is spared; an optional lock also has a Mistake. The entry of a handler in internal/shopcheck/exercises.go names the
+// that it is spared; an optional lock also has a Mistake. The entry of a handler in shopcheck/exercises.go names the
 // first situation in which the starter fails, and the situations that it adds to the basic ones. Its folder must be
 // shop/exercise with its number. An exercise that begins a new part of the course has a Heading.
 //

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"redislocklab/simulations/internal/judge/userlock"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/sourcecode"
 )
@@ -28,7 +28,7 @@ const testFile = "simulator_test.go"
 
 // ReaderFiles returns the reader's files: Go files and Lua scripts. It restores those that a lock.go of the first
 // release needs.
-func (e Exercise) ReaderFiles(root string) (userlock.Files, error) {
+func (e Exercise) ReaderFiles(root string) (findings.Files, error) {
 	files, err := readFiles(e.path(root, ""), func(name string) bool { return name != testFile })
 	if err != nil {
 		return nil, err
@@ -37,12 +37,12 @@ func (e Exercise) ReaderFiles(root string) (userlock.Files, error) {
 }
 
 // Starter returns the files with which an exercise begins.
-func (e Exercise) Starter(root string) (userlock.Files, error) {
+func (e Exercise) Starter(root string) (findings.Files, error) {
 	return e.withVersion(root, ".starter")
 }
 
 // Solution returns the files of a correct answer.
-func (e Exercise) Solution(root string) (userlock.Files, error) {
+func (e Exercise) Solution(root string) (findings.Files, error) {
 	if e.Answer == "" || e.Short {
 		return e.withVersion(root, ".answer")
 	}
@@ -61,8 +61,8 @@ func inExercise(text []byte) []byte {
 var packageClause = regexp.MustCompile(`(?m)^package \w+$`)
 
 // withVersion returns the given files, and the version of the reader's file that has this suffix.
-func (e Exercise) withVersion(root, suffix string) (userlock.Files, error) {
-	files := userlock.Files{}
+func (e Exercise) withVersion(root, suffix string) (findings.Files, error) {
+	files := findings.Files{}
 	for _, name := range e.Given {
 		text, err := readText(filepath.Join(root, e.From, name))
 		if err != nil {
@@ -76,12 +76,12 @@ func (e Exercise) withVersion(root, suffix string) (userlock.Files, error) {
 }
 
 // readFiles returns the Go files and Lua scripts in a folder whose names are wanted.
-func readFiles(folder string, wanted func(name string) bool) (userlock.Files, error) {
+func readFiles(folder string, wanted func(name string) bool) (findings.Files, error) {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return nil, err
 	}
-	files := userlock.Files{}
+	files := findings.Files{}
 	for _, entry := range entries {
 		name := entry.Name()
 		ext := filepath.Ext(name)
@@ -137,7 +137,7 @@ func (e Exercise) Hints(root string) ([]string, error) {
 }
 
 // Untouched reports whether the reader's file is still the starter, or that of an earlier release.
-func (e Exercise) Untouched(root string, files userlock.Files) bool {
+func (e Exercise) Untouched(root string, files findings.Files) bool {
 	starter, err := e.Starter(root)
 	return err == nil && (bytes.Equal(files[e.File()], starter[e.File()]) || e.isReleasedStarter(files[e.File()]))
 }
@@ -211,10 +211,10 @@ func readCode(path string) ([]byte, error) {
 }
 
 // markedScript says how to repair an embedded script with a byte-order mark. It returns "" if there is none.
-func markedScript(files userlock.Files) string {
+func markedScript(files findings.Files) string {
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		if bytes.HasPrefix(files[name], []byte(byteOrderMark)) && filepath.Ext(name) == ".lua" && embeds(files, name) {
-			return sim.ByteOrderMarkAdvice(name)
+			return faultsim.ByteOrderMarkAdvice(name)
 		}
 	}
 	return ""

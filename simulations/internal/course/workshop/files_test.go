@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 )
 
 // The judge, make compare and make reset see the same text, however it was saved. Only a script keeps its mark.
@@ -33,7 +33,7 @@ func TestFilesAsEditorsSaveThem(t *testing.T) {
 			require.NoError(t, os.WriteFile(e.path(root, "lock.go"), []byte(saved), 0o600))
 			files, err := e.ReaderFiles(root)
 			require.NoError(t, err)
-			require.Equal(t, userlock.Files{"lock.go": []byte(text)}, files)
+			require.Equal(t, findings.Files{"lock.go": []byte(text)}, files)
 
 			require.NoError(t, os.WriteFile(e.path(root, "unlock.lua"), []byte(saved), 0o600))
 			files, err = e.ReaderFiles(root)

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
@@ -80,7 +80,7 @@ func hintSteps(exercise, steps int, further [][]edit) (edits []edit) {
 // followHints returns a reader's file after each step of each exercise from first to last. The reader begins with a starter,
 // and carries their lock from there.
 func followHints(t *testing.T, first, last int) (all []answer) {
-	var carried userlock.Files
+	var carried findings.Files
 	for n := first; n <= last; n++ {
 		e, steps := Exercises()[n-1], len(onStarter[n])
 		var further [][]edit

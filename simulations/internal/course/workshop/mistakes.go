@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -29,7 +29,7 @@ var (
 )
 
 // commonMistake names a mistake with Lua, go-redis or a watchdog that explains a broken rule or race, or returns "".
-func commonMistake(files userlock.Files, f userlock.Finding) string {
+func commonMistake(files findings.Files, f findings.Finding) string {
 	switch {
 	case f.Cause == cause.SendsDuration:
 		return i18n.Text("go-redis sends a time.Duration as nanoseconds, so pass ttl.Milliseconds() to PX and PEXPIRE.")
@@ -95,7 +95,7 @@ func commonMistake(files userlock.Files, f userlock.Finding) string {
 }
 
 // handlerMistake says what has damaged the shop's data, or returns "". It leaves the solution to the reader.
-func handlerMistake(f userlock.Finding) string {
+func handlerMistake(f findings.Finding) string {
 	switch f.Cause {
 	case cause.PausedWrite:
 		return i18n.Text("The pause began after the last chance to check the lock, just before the next write or commit. " +
@@ -107,7 +107,7 @@ func handlerMistake(f userlock.Finding) string {
 }
 
 // deniedRelease says where to look if Unlock has deleted the key and returned ErrNotHeld, or returns "".
-func (e Exercise) deniedRelease(f userlock.Finding) string {
+func (e Exercise) deniedRelease(f findings.Finding) string {
 	switch {
 	case f.Cause != cause.DeniesRelease:
 		return ""
@@ -120,7 +120,7 @@ func (e Exercise) deniedRelease(f userlock.Finding) string {
 }
 
 // deniedRenewal says where to look if a renewal has replied 0 to the lock's owner, or returns "".
-func (e Exercise) deniedRenewal(f userlock.Finding) string {
+func (e Exercise) deniedRenewal(f findings.Finding) string {
 	denied := f.Cause == cause.DeniesRenewal || f.Run != nil && expiredAfterZero(f.Run.Trace)
 	if !denied || !slices.Contains(e.methods, contextMethod) {
 		return ""
@@ -146,7 +146,7 @@ func luaIn(name string, text []byte) (lua string) {
 
 // missingUnlock names a function that locks a mutex and never unlocks it. If there is none, but staysLocked
 // is known to be the case, it names all lines that lock a mutex. "" means that it found nothing.
-func (e Exercise) missingUnlock(files userlock.Files, staysLocked bool) string {
+func (e Exercise) missingUnlock(files findings.Files, staysLocked bool) string {
 	var missing, all []string
 	for name, text := range files {
 		declared, _ := sourcecode.ReadDeclarations(name, text, 0) // a script has none
@@ -199,7 +199,7 @@ func mutexCalls(function *ast.FuncDecl) (locked map[string]token.Pos, unlocked m
 
 // shippedScript warns if the reader's lock embeds a script of the lab, although the reader has written another one of
 // that name in the exercise before. That happens after a copy of lock.go alone. It returns "" otherwise.
-func (e Exercise) shippedScript(root string, files userlock.Files) string {
+func (e Exercise) shippedScript(root string, files findings.Files) string {
 	all := All()
 	i := slices.IndexFunc(all, func(other Exercise) bool { return other.Number == e.Number })
 	if i < 1 || e.Optional || e.Untouched(root, files) {
@@ -232,7 +232,7 @@ func (e Exercise) ships(root, name string, script []byte) bool {
 }
 
 // embeds reports whether a go:embed directive includes the file.
-func embeds(files userlock.Files, name string) bool {
+func embeds(files findings.Files, name string) bool {
 	for _, text := range files {
 		if sourcecode.IsEmbedded(sourcecode.EmbedPatterns(string(text)), name) {
 			return true

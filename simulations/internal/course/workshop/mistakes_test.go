@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/verdict"
 )
 
@@ -21,7 +21,7 @@ func TestNotEqualIsAMistakeOnlyInLua(t *testing.T) {
 		{"unlock.lua", "if a ~= b then return 0 end -- not !=", false},
 		{"lock.go", `if run("return KEYS[1]") != nil { println("a != b") } // "KEYS[1] != a"`, false},
 	} {
-		advice := commonMistake(userlock.Files{c.name: []byte(c.text)}, userlock.Finding{Verdict: verdict.Broken})
+		advice := commonMistake(findings.Files{c.name: []byte(c.text)}, findings.Finding{Verdict: verdict.Broken})
 		require.Equal(t, c.mistake, strings.Contains(advice, "~="), c.text)
 	}
 }

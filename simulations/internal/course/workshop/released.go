@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"slices"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 )
 
 // releasedStarters has, for some exercises, the beginning of the SHA-256 of their earlier starters.
@@ -48,7 +48,7 @@ var frozen embed.FS
 var definesBeside = regexp.MustCompile(`(?m)^func \(.*\) beside\(`)
 
 // restoreReleased adds the missing files to files and to the exercise's folder, where an editor needs them, too.
-func (e Exercise) restoreReleased(root string, files userlock.Files) error {
+func (e Exercise) restoreReleased(root string, files findings.Files) error {
 	if e.Number != 5 || !bytes.Contains(files["lock.go"], []byte(".beside(")) {
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/support/testlevel"
 )
 
@@ -101,7 +101,7 @@ func TestReleasedLocksCompileWithTheGivenFiles(t *testing.T) {
 		if e.Number == 5 {
 			lock = releasedWaitingLock
 		}
-		copied := copyWith(t, e, userlock.Files{"lock.go": []byte(lock)})
+		copied := copyWith(t, e, findings.Files{"lock.go": []byte(lock)})
 		files, err := e.ReaderFiles(copied)
 		require.NoError(t, err)
 		for name := range files {
@@ -132,7 +132,7 @@ func TestAnswersOfTheFirstRelease(t *testing.T) {
 }
 
 // copyWith returns a copy of the repository that has only the exercise, with the given files.
-func copyWith(t *testing.T, e Exercise, files userlock.Files) (copied string) {
+func copyWith(t *testing.T, e Exercise, files findings.Files) (copied string) {
 	copied = t.TempDir()
 	starter, err := e.Starter(root)
 	require.NoError(t, err)
@@ -150,7 +150,7 @@ func TestEarlierStarterIsNoWorkOfTheReader(t *testing.T) {
 		earlier, err := os.ReadFile("testdata/released_starters/" + name + ".go.txt")
 		require.NoError(t, err)
 		for text, isWork := range map[string]bool{string(earlier): false, string(earlier) + "// mine\n": true} {
-			files := userlock.Files{e.File(): []byte(text), e.File() + ".starter": starter(t, e.Number)}
+			files := findings.Files{e.File(): []byte(text), e.File() + ".starter": starter(t, e.Number)}
 			copied := copyWith(t, e, files)
 			if e.Given != nil && !e.IsHandler() { // the given files of a starter come from that stage
 				require.NoError(t, os.CopyFS(filepath.Join(copied, e.From), os.DirFS(filepath.Join(root, e.From))))

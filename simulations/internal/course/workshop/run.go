@@ -10,6 +10,8 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/oracle"
@@ -20,11 +22,11 @@ import (
 // Request says what to judge: the whole exercise, or only one race or schedule.
 type Request struct {
 	Race, Schedule string
-	Files          userlock.Files     // replace the reader's files; nil: judge those
+	Files          findings.Files     // replace the reader's files; nil: judge those
 	Together       *userlock.Together // if the files were built together with others
 	Patience       time.Duration      // end a lock after this time without progress; 0: some seconds
 
-	Progress func(userlock.Finding) // gets the current check a few times a second; it may be nil
+	Progress func(findings.Finding) // gets the current check a few times a second; it may be nil
 }
 
 // Check returns an error if the request names a race or a situation that the exercise does not have.
@@ -39,13 +41,13 @@ func (e Exercise) Check(request Request) (err error) {
 
 // Run builds the exercise and judges it. root is the folder of go.mod. The result contains everything that
 // is wrong with the lock; an error means that the judge could not do its work.
-func (e Exercise) Run(ctx context.Context, root string, request Request) (userlock.Judged, error) {
+func (e Exercise) Run(ctx context.Context, root string, request Request) (findings.Judged, error) {
 	files := request.Files
 	if files == nil {
 		var err error
 		files, err = e.ReaderFiles(root)
 		if err != nil {
-			return userlock.Judged{}, err
+			return findings.Judged{}, err
 		}
 	}
 	request.Files = files
@@ -77,19 +79,19 @@ func (e Exercise) Run(ctx context.Context, root string, request Request) (userlo
 // refuse returns the result for files that are not worth building: they declare a name twice, have a script that Redis
 // rejects, or lack a method. Without that method, the judge would apply the rules for another kind of lock. A single race
 // can run without it.
-func (e Exercise) refuse(request Request) (refusal userlock.Judged, refused bool) {
+func (e Exercise) refuse(request Request) (refusal findings.Judged, refused bool) {
 	code, valid := parse(request.Files)
 	if !valid {
 		return refusal, false
 	}
 	if sentence := cmp.Or(e.clash(code), markedScript(request.Files)); sentence != "" {
-		return userlock.Judged{Compiler: strings.TrimSpace(drawing.Fill(markdown.Width-2, sentence))}, true
+		return findings.Judged{Compiler: strings.TrimSpace(drawing.Fill(markdown.Width-2, sentence))}, true
 	}
 	if request.Race+request.Schedule != "" {
 		return refusal, false
 	}
 	reason, advice := code.missingMethod(e.methods)
-	return userlock.Judged{Cause: cause.MissingMethod, Reason: reason, Advice: advice, Files: request.Files}, reason != ""
+	return findings.Judged{Cause: cause.MissingMethod, Reason: reason, Advice: advice, Files: request.Files}, reason != ""
 }
 
 // Lock returns the lock that Run builds and judges.
@@ -105,7 +107,7 @@ func (e Exercise) Lock(request Request) userlock.Lock {
 }
 
 // crashSentence says how the lock ended the run of a finding. It returns "" if the run has reached its end.
-func crashSentence(f userlock.Finding) string {
+func crashSentence(f findings.Finding) string {
 	if f.Invariant != oracle.Sound || f.Run == nil {
 		return ""
 	}
@@ -113,13 +115,13 @@ func crashSentence(f userlock.Finding) string {
 }
 
 // checklist returns what the exercise requires, in the order in which it is judged.
-func (e Exercise) checklist() *userlock.Checklist {
-	list := userlock.Checklist{SkippedRules: e.Spared, Races: append(slices.Clone(e.Earlier), e.Race), Explorations: e.Orders}
+func (e Exercise) checklist() *examine.Checklist {
+	list := examine.Checklist{SkippedRules: e.Spared, Races: append(slices.Clone(e.Earlier), e.Race), Explorations: e.Orders}
 	if e.Steps != nil { // a half-finished step can break an earlier race, but only its own rules name the cause
 		list.Races, list.LastRaces = append([]string{e.Race}, e.withRace...), slices.Clone(e.Earlier)
 	}
 	for i, step := range e.Steps {
-		list.RuleGroups = append(list.RuleGroups, userlock.RuleGroup{Name: rulesOfStep(i + 1), Number: i + 1, Rules: step.rules})
+		list.RuleGroups = append(list.RuleGroups, examine.RuleGroup{Name: rulesOfStep(i + 1), Number: i + 1, Rules: step.rules})
 	}
 	for _, name := range e.After {
 		if isRule(name) {

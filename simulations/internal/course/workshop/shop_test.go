@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/shopcheck"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
@@ -24,7 +25,7 @@ type handlerAnswer struct {
 }
 
 // files returns a package with the body, and with the imports and variables that it uses.
-func (a handlerAnswer) files(t *testing.T) userlock.Files {
+func (a handlerAnswer) files(t *testing.T) findings.Files {
 	guarded := ""
 	if shop, _ := shopcheck.ExerciseIn(a.find(t).Folder); shop.Guarded {
 		guarded = "Guarded"
@@ -48,7 +49,7 @@ func (a handlerAnswer) files(t *testing.T) userlock.Files {
 		}
 	}
 	slices.Sort(imports)
-	return userlock.Files{shopcheck.HandlerFile: []byte("package exercise\n" + strings.Join(imports, "") + code)}
+	return findings.Files{shopcheck.HandlerFile: []byte("package exercise\n" + strings.Join(imports, "") + code)}
 }
 
 func (a handlerAnswer) find(t *testing.T) Exercise {
@@ -110,7 +111,6 @@ func TestShopTasksStateWhatIsChecked(t *testing.T) {
 	}
 }
 
-// Programs build an Exercise or a userlock.Lock from its exported fields.
 func TestFolderAloneMakesAHandler(t *testing.T) {
 	for _, e := range All() {
 		bare := Exercise{Folder: e.Folder}

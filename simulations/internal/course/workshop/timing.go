@@ -6,17 +6,17 @@ import (
 	"strings"
 	"time"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
 // timingMistake says why a waiter slept through a release, why a holder was not told of its loss, or why a process used
 // another holder's key. It states only what the events of the run show, and returns "" if they show none of the usual causes.
-func timingMistake(f userlock.Finding) string {
+func timingMistake(f findings.Finding) string {
 	if f.Run == nil || len(f.Run.Trace) == 0 {
 		return ""
 	}
@@ -33,7 +33,7 @@ func timingMistake(f userlock.Finding) string {
 }
 
 // slowWaiter says where to look if a waiter is late in the exercise about the watchdog, or returns "".
-func (e Exercise) slowWaiter(f userlock.Finding) string {
+func (e Exercise) slowWaiter(f findings.Finding) string {
 	isLate := func(e trace.Event) bool { return e.Conflict.Kind == trace.FreeTooLong }
 	if !slices.Contains(e.methods, contextMethod) || f.Run == nil || !slices.ContainsFunc(f.Run.Trace, isLate) {
 		return ""
@@ -55,7 +55,7 @@ func unsafeRecovery(run trace.Trace, process string) string {
 }
 
 // skippedRelease lists what can prevent a release if a Lock that gave up has left its key behind, or returns "".
-func skippedRelease(f userlock.Finding) string {
+func skippedRelease(f findings.Finding) string {
 	if f.Cause != cause.LeftBehind && (f.Run == nil || !gaveUpWithKey(f.Run.Trace)) {
 		return ""
 	}
@@ -76,7 +76,7 @@ func gaveUpWithKey(run trace.Trace) bool {
 
 // renewsForMilliseconds reports whether a command has cut the lease to a thousandth of the TTL, as PEXPIRE does when it
 // gets seconds.
-func renewsForMilliseconds(f userlock.Finding) bool {
+func renewsForMilliseconds(f findings.Finding) bool {
 	return f.Run != nil && slices.ContainsFunc(f.Run.Trace, func(e trace.Event) bool {
 		return e.Kind == trace.Carried && e.DoingOf(e.Actor) == trace.Working && (e.Ends-e.At).Round(time.Millisecond) == f.Lease/1000
 	})
@@ -189,7 +189,7 @@ func unnoticedExpiry(run trace.Trace, expiry trace.Event) string {
 	if timedOut < 0 {
 		return ""
 	}
-	sent, gaveUp := trace.Seconds(own[timedOut].At-sim.DefaultReadTimeout), trace.Seconds(own[timedOut].At)
+	sent, gaveUp := trace.Seconds(own[timedOut].At-faultsim.DefaultReadTimeout), trace.Seconds(own[timedOut].At)
 	sentence := i18n.Sprintf("The row at %s shows %s giving up on a renewal that had hung since %s. "+
 		"Nothing cancelled Context before the lease expired at %s.", gaveUp, holder, sent, expired)
 	if expiry.DoingOf(holder) == trace.Standing { // a holder that must be told is not paused, so one of its commands is pending

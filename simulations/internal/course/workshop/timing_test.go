@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -84,7 +84,7 @@ var mistimed = []answer{
 }
 
 func mistakeIn(run trace.Trace) string {
-	return timingMistake(userlock.Finding{Run: &verdict.Report{Trace: run}})
+	return timingMistake(findings.Finding{Run: &verdict.Report{Trace: run}})
 }
 
 // requireSilence changes the run in each of these ways, after which its cause no longer applies.
@@ -227,7 +227,7 @@ func TestSkippedReleaseNeedsALockThatGaveUp(t *testing.T) {
 	}
 	advises := func(kind trace.ConflictKind, run ...trace.Event) bool {
 		run = append(run, trace.Event{Actor: "C", Conflict: trace.Conflict{Kind: kind, Process: "A"}})
-		return skippedRelease(userlock.Finding{Run: &verdict.Report{Trace: run}}) != ""
+		return skippedRelease(findings.Finding{Run: &verdict.Report{Trace: run}}) != ""
 	}
 	gaveUp, entered := failed("A", "Lock", trace.GaveUp), trace.Event{Kind: trace.Entered, Actor: "A"}
 	for _, kind := range trace.ConflictKinds() {
@@ -248,6 +248,6 @@ func TestSkippedReleaseNeedsALockThatGaveUp(t *testing.T) {
 	} {
 		require.Equal(t, c.advised, advises(trace.NotReleased, c.run...), name)
 	}
-	require.NotEmpty(t, skippedRelease(userlock.Finding{Cause: cause.LeftBehind}))
-	require.Empty(t, skippedRelease(userlock.Finding{Verdict: verdict.Broken, Cause: cause.StillHeld}))
+	require.NotEmpty(t, skippedRelease(findings.Finding{Cause: cause.LeftBehind}))
+	require.Empty(t, skippedRelease(findings.Finding{Verdict: verdict.Broken, Cause: cause.StillHeld}))
 }

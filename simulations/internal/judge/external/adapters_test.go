@@ -13,7 +13,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/contract"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/examine"
 	"redislocklab/simulations/internal/judge/external"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/embedded"
@@ -26,16 +29,16 @@ import (
 
 // The test binary is also the judge.
 func TestMain(m *testing.M) {
-	userlock.Main()
+	examine.Main()
 	_ = os.Unsetenv("REDIS_URL") // tests use only servers that they start
 	os.Exit(m.Run())
 }
 
 // judge does what make judge does, and returns the verdict of each race. Our own adapters must not get a warning.
-func judge(t *testing.T, lock userlock.Lock) (c userlock.Conclusion, races map[string]verdict.Verdict) {
+func judge(t *testing.T, lock userlock.Lock) (c conclusion.Conclusion, races map[string]verdict.Verdict) {
 	root, err := filepath.Abs("../../../..")
 	require.NoError(t, err)
-	judged, err := lock.Run(t.Context(), root, func(f userlock.Finding) {
+	judged, err := lock.Run(t.Context(), root, func(f findings.Finding) {
 		assert.NotEqual(t, cause.SlowProgram, f.Cause, f.Step)
 	})
 	require.NoError(t, err)
@@ -48,7 +51,7 @@ func judge(t *testing.T, lock userlock.Lock) (c userlock.Conclusion, races map[s
 		require.NotEqual(t, verdict.NotJudged, f.Verdict, "%s: %s", f.Step, f.Reason)
 		races[f.Race] = f.Verdict
 	}
-	return judged.Conclude(lock), races
+	return lock.Conclude(judged), races
 }
 
 func javaLock(t *testing.T, class string) userlock.Lock {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/locks"
 )
 
@@ -132,7 +132,7 @@ func (p *Program) Isolate(keepsState bool) bool {
 		i.reuse = reuseClean
 	}
 	if i.reuse >= reuseClean && keepsState {
-		_ = parent.Send(func(r *parent.Report) { r.Restarts = true })
+		_ = childreport.Send(func(r *childreport.Report) { r.Restarts = true })
 	}
 	i.mu.Unlock()
 	if stricter {

@@ -14,7 +14,7 @@ import (
 
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/check/sequences"
-	"redislocklab/simulations/internal/judge/standin"
+	"redislocklab/simulations/internal/judge/intercept"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/maven"
@@ -133,13 +133,13 @@ func useCompiler(t *testing.T, script string) {
 func TestSlowCompilerIsProgress(t *testing.T) {
 	testlevel.Long(t)
 	useCompiler(t, "sleep 1; echo no; exit 1")
-	before := standin.Heart.Load()
+	before := intercept.Heart.Load()
 	program := New(commands.Java("Lock", "."), ".")
 	defer program.Close()
 	p := program.startProcess()
 	defer p.kill()
 	require.Equal(t, failure("javac: exit status 1: no"), <-p.failed)
-	require.GreaterOrEqual(t, standin.Heart.Load()-before, int64(2))
+	require.GreaterOrEqual(t, intercept.Heart.Load()-before, int64(2))
 }
 
 func TestCompilerThatHangs(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/resp"
 	"redislocklab/simulations/locks"
@@ -107,7 +107,7 @@ func (c *ownClock) dependence() string {
 // refuseSimulation ends this process, so that the lock is judged in real time.
 func (c *ownClock) refuseSimulation() {
 	reason := c.dependence()
-	parent.End(parent.Ending{Kind: parent.MetLimit, Reason: reason, Brief: reason})
+	childreport.End(childreport.Ending{Kind: childreport.MetLimit, Reason: reason, Brief: reason})
 }
 
 // ReadsClock reports whether the program has sent timestamps of its own clock.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -26,11 +26,11 @@ type process struct {
 	output   output
 	slowness time.Duration // see slownessOf
 
-	calls    chan string        // to the program
-	results  chan string        // of the calls
-	requests chan *request      // commands for Redis, during a call
-	failed   chan parent.Ending // why the program cannot go on
-	between  chan string        // the name of a command between two calls, in real time
+	calls    chan string             // to the program
+	results  chan string             // of the calls
+	requests chan *request           // commands for Redis, during a call
+	failed   chan childreport.Ending // why the program cannot go on
+	between  chan string             // the name of a command between two calls, in real time
 
 	inRun        atomic.Bool
 	inCall       atomic.Bool
@@ -66,7 +66,7 @@ type process struct {
 
 func newProcess() *process {
 	return &process{
-		calls: make(chan string, 1), results: make(chan string), requests: make(chan *request), failed: make(chan parent.Ending, 2),
+		calls: make(chan string, 1), results: make(chan string), requests: make(chan *request), failed: make(chan childreport.Ending, 2),
 		between: make(chan string, 1), killed: make(chan struct{}),
 		pending: map[*request]bool{}, isolation: new(isolation), clock: new(ownClock), slowness: 1,
 	}

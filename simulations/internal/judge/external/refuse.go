@@ -9,28 +9,30 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/internal/simulator/bubble"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
 // failure is the refusal of a program that real time would not help.
-func failure(reason string) parent.Ending { return parent.Ending{Kind: parent.Refused, Reason: reason} }
+func failure(reason string) childreport.Ending {
+	return childreport.Ending{Kind: childreport.Refused, Reason: reason}
+}
 
 // unscheduled is the refusal of a program whose commands the simulation cannot put in order.
-func unscheduled(reason string) parent.Ending {
-	return parent.Ending{Kind: parent.NeedsRealTime, Reason: reason}
+func unscheduled(reason string) childreport.Ending {
+	return childreport.Ending{Kind: childreport.NeedsRealTime, Reason: reason}
 }
 
 // refuse ends the process that judges the lock, and adds what the program has printed to the reason.
-func (p *process) refuse(refusal parent.Ending) {
+func (p *process) refuse(refusal childreport.Ending) {
 	refusal.Brief, refusal.Stacks = refusal.Reason, goPanic.FindString(p.output.String())
 	if printed := p.lastOutput(); printed != "" {
 		inOneLine := strings.Join(strings.Fields(strings.ReplaceAll(printed, "\n", " | ")), " ")
 		refusal.Reason = i18n.Sprintf("%s; its last output: %s", refusal.Reason, inOneLine)
 	}
 	refusal.Calls = bubble.Calls()
-	parent.End(refusal)
+	childreport.End(refusal)
 }
 
 // goPanic matches the end of the output of a program in Go that has panicked.
@@ -40,7 +42,7 @@ var goPanic = regexp.MustCompile(`(?ms)^panic: .*^goroutine \d+ .*`)
 // real time.
 func RefuseSimulation(feature string) {
 	reason := i18n.Sprintf("the program uses %s, which cannot be simulated", i18n.Lookup(feature))
-	parent.End(parent.Ending{Kind: parent.MetLimit, Reason: reason, Brief: reason})
+	childreport.End(childreport.Ending{Kind: childreport.MetLimit, Reason: reason, Brief: reason})
 }
 
 // CheckTry refuses a program whose "try" does not use the server of the lab, or waits for the lock: each run would then
@@ -75,7 +77,7 @@ func (p *Program) CheckTry(connect func() redis.UniversalClient) {
 	}
 	ordinary.measure(func() { _ = holder.Unlock(ctx) })
 	if sleeps(refusal.took, ordinary.took) {
-		_ = parent.Send(func(r *parent.Report) { r.TrySleeps = refusal.took.Round(shortestSleep) })
+		_ = childreport.Send(func(r *childreport.Report) { r.TrySleeps = refusal.took.Round(shortestSleep) })
 	}
 }
 

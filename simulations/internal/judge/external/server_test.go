@@ -13,7 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/internal/simulator/realredis"
 )
 
@@ -122,7 +122,7 @@ func TestCommandsBetweenCalls(t *testing.T) {
 	p.inRun.Store(true)
 	p.forward(renew)
 	refusal := <-p.failed
-	require.Equal(t, parent.NeedsRealTime, refusal.Kind)
+	require.Equal(t, childreport.NeedsRealTime, refusal.Kind)
 	require.Contains(t, refusal.Reason, "PEXPIRE")
 
 	p.inRealTime.Store(true)

@@ -3,7 +3,7 @@ package external
 import (
 	"context"
 
-	"redislocklab/simulations/internal/judge/standin"
+	"redislocklab/simulations/internal/judge/intercept"
 	"redislocklab/simulations/internal/simulator/bubble/sync"
 )
 
@@ -18,7 +18,7 @@ type simulation struct {
 // goroutine then waits for something outside of the bubble.
 func (s *simulation) execute(ctx context.Context, call string) (result string) {
 	s.calling.Lock()
-	standin.Heart.Add(1)
+	intercept.Heart.Add(1)
 	s.process.begin(call)
 	result = s.waitForResult(ctx)
 	s.calling.Unlock() // not if the simulated process has been killed: the program is still in this call

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"redislocklab/simulations/internal/judge/standin"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/judge/intercept"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -32,7 +32,7 @@ func (p *process) watch() {
 		if p.isKilled() {
 			return
 		}
-		standin.Heart.Add(1)
+		intercept.Heart.Add(1)
 		p.clock.tick()
 		if reason := w.check(p.look()); reason != "" {
 			p.fail(reason)
@@ -58,7 +58,7 @@ func (p *process) look() sight {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for r := range p.pending {
-		if slices.ContainsFunc(r.commands, func(command []string) bool { return sim.WaitsForData(strings.ToLower(command[0])) }) {
+		if slices.ContainsFunc(r.commands, func(command []string) bool { return faultsim.WaitsForData(strings.ToLower(command[0])) }) {
 			s.blocked = true
 		} else {
 			s.heldBack = true

@@ -129,7 +129,7 @@ func (p *part) handlerSource() (imports, test string) {
 	}
 	return imports, strings.NewReplacer("NAME", p.testName(), "LIST", list).Replace(`
 func NAME(t *testing.T) {
-	userlock.JudgeHandler(t, []func() any{
+	examine.JudgeHandler(t, []func() any{
 LIST	})
 }
 `)

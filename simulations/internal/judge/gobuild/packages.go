@@ -26,7 +26,7 @@ import (
 
 // judgePackage judges the lock. The lab and the lock share the packages that it imports.
 const (
-	judgePackage = "redislocklab/simulations/internal/judge/userlock"
+	judgePackage = "redislocklab/simulations/internal/judge/examine"
 	locksPackage = "redislocklab/simulations/locks"
 	redisPackage = "github.com/redis/go-redis/v9"
 )

@@ -17,8 +17,8 @@ import (
 
 // The rebuilt packages import these.
 const (
-	standinPackage = "redislocklab/simulations/internal/judge/standin"
-	syncPackage    = "redislocklab/simulations/internal/simulator/bubble/sync" // instead of sync: a bubble can wait for its mutexes
+	interceptPackage = "redislocklab/simulations/internal/judge/intercept"
+	syncPackage      = "redislocklab/simulations/internal/simulator/bubble/sync" // instead of sync: a bubble can wait for its mutexes
 )
 
 // part is one of the locks in a program.
@@ -86,7 +86,7 @@ import "testing"
 import "github.com/redis/go-redis/v9"
 import "redislocklab/simulations/internal/check/contract"
 import "redislocklab/simulations/locks"
-import "redislocklab/simulations/internal/judge/userlock"
+import "redislocklab/simulations/internal/judge/examine"
 IMPORTS
 var _ redis.UniversalClient
 var _ locks.Subject
@@ -121,7 +121,7 @@ func (p *part) source() (imports, test string) {
 		}
 		subject := lock + "." + p.entrypoint
 		if p.entrypoint != "Subject" {
-			subject = "func() locks.Subject { return userlock.SubjectOf(func(client " + p.clientType(p.entrypoint) + ", name string) locks.Locker { return " + subject + "(client, name) }) }"
+			subject = "func() locks.Subject { return examine.SubjectOf(func(client " + p.clientType(p.entrypoint) + ", name string) locks.Locker { return " + subject + "(client, name) }) }"
 		}
 		list += fmt.Sprintf("\t\t{Begin: func() { %s}, Subject: %s, Errors: contract.Errors{%s}},\n", begin, subject, errors)
 		if !p.lock.perProcess {
@@ -132,7 +132,7 @@ func (p *part) source() (imports, test string) {
 func NAME(t *testing.T) {
 	// The processes return the same errors, as the contract requires.
 ERRORS
-	userlock.Judge(t, []userlock.Process{
+	examine.Judge(t, []examine.Process{
 LIST	})
 }
 `)

@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/gobuild"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -46,7 +48,7 @@ func (p *executable) build(ctx context.Context) (err error) {
 		}
 	}
 	if !l.needsBuild() {
-		p.Homes, p.Test = []string{p.lock.Folder}, cmp.Or(l.Test, childTest)
+		p.Homes, p.Test = []string{p.lock.Folder}, cmp.Or(l.Test, examine.TestName)
 		p.Path, err = os.Executable()
 		return err
 	}
@@ -73,14 +75,14 @@ func (l Lock) source(root string) gobuild.Lock {
 func (p *executable) remove() { _ = os.RemoveAll(p.temp) }
 
 // refused returns the result for a lock that could not be built. Other errors it passes on.
-func refused(err error) (Judged, error) {
+func refused(err error) (findings.Judged, error) {
 	if refusal := new(gobuild.Refusal); errors.As(err, &refusal) {
 		if refusal.Compiler != "" {
-			return Judged{Compiler: refusal.Compiler, Cause: refusal.Cause(), Reason: i18n.Text("the lock does not compile")}.printable(), nil
+			return findings.Judged{Compiler: refusal.Compiler, Cause: refusal.Cause(), Reason: i18n.Text("the lock does not compile")}.Printable(), nil
 		}
-		return Judged{Cause: refusal.Cause(), Reason: refusal.Sentence}.printable(), nil
+		return findings.Judged{Cause: refusal.Cause(), Reason: refusal.Sentence}.Printable(), nil
 	}
-	return Judged{}, err
+	return findings.Judged{}, err
 }
 
 // Together has the locks that were built as one program. Build the locks in the repository that way if there are

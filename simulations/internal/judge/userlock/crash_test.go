@@ -1,7 +1,6 @@
 package userlock
 
 import (
-	"context"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -9,106 +8,52 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/explorer"
-	"redislocklab/simulations/internal/check/races"
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/check/sequences"
+	"redislocklab/simulations/internal/judge/childreport"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
-	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/testlevel"
-	"redislocklab/simulations/locks"
 )
 
 // A failure of the judge's own test says nothing about the lock, whatever the test is called.
 func TestExplainAFailedTest(t *testing.T) {
 	for test, output := range map[string]string{"TestJudge": "printed\n", "TestLock": "no newline"} {
-		for want, lock := range map[cause.Cause]Lock{cause.JudgeFailed: {}, cause.Irreproducible: {Checklist: &Checklist{}}} {
-			printed, e := (&executable{named: lock}).explainExit(parent.Ending{}, output+"--- FAIL: "+test+" (0.00s)\n")
+		for want, lock := range map[cause.Cause]Lock{cause.JudgeFailed: {}, cause.Irreproducible: {Checklist: &examine.Checklist{}}} {
+			printed, e := (&executable{named: lock}).explainExit(childreport.Ending{}, output+"--- FAIL: "+test+" (0.00s)\n")
 			require.Equal(t, output, printed)
-			require.Equal(t, want, e.cause)
-			require.NotEmpty(t, e.reason)
-			require.False(t, e.crashed())
+			require.Equal(t, want, e.Cause)
+			require.NotEmpty(t, e.Reason)
+			require.False(t, e.Crashed())
 		}
-	}
-}
-
-// The lab's commands reject these requests. Here they reach the child, where they cause a t.Fatal.
-func TestFatalOfTheLabIsNoExitOfTheLock(t *testing.T) {
-	testlevel.Long(t)
-	t.Parallel()
-	for _, lock := range []Lock{{Folder: "stage3_lua"}, programWith(t, limitedPrefix)} {
-		inRace, inExploration := lock, lock
-		inRace.Race, inExploration.Bounds.Actors = "no-such-race", 99
-		for message, lock := range map[string]Lock{"no-such-race": inRace, "use 1 to": inExploration} {
-			c := concludeLock(t, lock)
-			require.Equal(t, verdict.NotJudged, c.Verdict, c.Crash)
-			require.Equal(t, cause.JudgeFailed, c.Cause, c.Reason)
-			require.Contains(t, c.Reason, message)
-		}
-	}
-}
-
-func TestFirstCrashCountsMoreThanAReason(t *testing.T) {
-	killed, refused := exit{cause: cause.Killed, reason: "killed"}, exit{cause: cause.ProgramRefused, reason: "refused"}
-	stuck, silent := exit{cause: cause.Stuck}, exit{cause: cause.SilentExit}
-	for _, test := range []struct {
-		exits   []exit
-		decides exit
-		reason  string
-	}{
-		{[]exit{killed, refused}, killed, "killed"},
-		{[]exit{stuck, silent}, stuck, ""},
-		{[]exit{killed, stuck, silent}, stuck, "killed"},
-		{[]exit{stuck, killed, refused}, stuck, "killed"},
-	} {
-		var j Judged
-		for _, e := range test.exits {
-			j.processEnded(e)
-		}
-		require.Equal(t, Judged{Cause: test.decides.cause, Crash: test.decides.crash(), Reason: test.reason, ended: test.decides}, j)
 	}
 }
 
 func TestReasonOfALaterChildIsKeptUnlessTheLockIsBroken(t *testing.T) {
-	killed := exit{cause: cause.Killed, reason: "killed"}
-	holds := Finding{Race: "misdelete", Verdict: verdict.Holds}
-	broken := Finding{Race: "misdelete", Verdict: verdict.Broken, Invariant: oracle.Sound}
+	killed := findings.Exit{Cause: cause.Killed, Reason: "killed"}
+	holds := findings.Finding{Race: "misdelete", Verdict: verdict.Holds}
+	broken := findings.Finding{Race: "misdelete", Verdict: verdict.Broken, Invariant: oracle.Sound}
 	for _, test := range []struct {
-		earlier Finding
-		exit    exit
+		earlier findings.Finding
+		exit    findings.Exit
 		verdict verdict.Verdict
 		reason  string
 	}{
 		{holds, killed, verdict.NotJudged, "killed"},
-		{holds, exit{cause: cause.SilentExit}, verdict.NotJudged, "the judge skipped some steps"},
+		{holds, findings.Exit{Cause: cause.SilentExit}, verdict.NotJudged, "the judge skipped some steps"},
 		{broken, killed, verdict.Broken, ""},
 	} {
-		j := Judged{Findings: []Finding{test.earlier}}
-		j.endedBeforeFirstStep(outcome{exit: test.exit}, Lock{})
-		c := j.Conclude(Lock{})
+		j := findings.Judged{Findings: []findings.Finding{test.earlier}}
+		Lock{}.endedBeforeFirstStep(&j, outcome{exit: test.exit})
+		c := Lock{}.Conclude(j)
 		require.Equal(t, test.verdict, c.Verdict)
 		require.Equal(t, test.reason, c.Reason)
 		require.True(t, c.Incomplete)
-	}
-}
-
-func TestCrashOfAHandlerDoesNotBlameTheLock(t *testing.T) {
-	t.Cleanup(func() { i18n.Use("") })
-	for language, name := range map[string]string{"en": " handler", "zh": "你的代码"} {
-		i18n.Use(language)
-		for c := range crashes {
-			j := Judged{}
-			j.processEnded(exit{cause: c, culprit: cause.Handler, at: "a.go:4", detail: "detail"})
-			sentence, fatal := j.CrashParts()
-			require.Contains(t, sentence, name, c)
-			require.NotRegexp(t, `\block\b|锁`, j.Crash)
-			require.Equal(t, c == cause.Fatal || c == cause.Exit, fatal != "", c)
-		}
 	}
 }
 
@@ -194,14 +139,14 @@ func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
 	defer built.remove()
 	runChild := func(how string) outcome {
 		t.Setenv("PANIC", how)
-		child, err := built.judge(t.Context(), request{Lock: lock}, func(Finding) {})
+		child, err := built.judge(t.Context(), lock.request(), func(findings.Finding) {})
 		require.NoError(t, err)
 		return child
 	}
-	require.Contains(t, runChild("exit").exit.calls, "TryLock(), Unlock()")
-	judge := func(how string) Finding {
+	require.Contains(t, runChild("exit").exit.Calls, "TryLock(), Unlock()")
+	judge := func(how string) findings.Finding {
 		child := runChild(how)
-		require.Zero(t, child.Remaining, "%s has ended the process: %s", how, child.exit.crash())
+		require.Zero(t, child.Remaining, "%s has ended the process: %s", how, child.exit.Crash())
 		return child.Last()
 	}
 	require.Equal(t, verdict.Holds, judge("none").Verdict)
@@ -217,63 +162,6 @@ func TestPanicNamesItsLineAndItsCalls(t *testing.T) {
 		require.NotEmpty(t, found.Run.Trace, how)
 		require.NotContains(t, found.Run.String(), "not its own", how)
 	}
-}
-
-// fragileLock is stage 3, with a function around its Unlock.
-type fragileLock struct {
-	locks.Locker
-	around func(l *fragileLock, call func() error) error
-	state  bool
-}
-
-func (l *fragileLock) Unlock(ctx context.Context) error {
-	return l.around(l, func() error { return l.Locker.Unlock(ctx) })
-}
-
-func fragileSubject(around func(l *fragileLock, unlock func() error) error) locks.Subject {
-	stage := simulations.Stages()[2]
-	return locks.Subject{Name: "fragile", New: func(client redis.UniversalClient, name string) locks.Locker {
-		return &fragileLock{Locker: stage.New(client, name), around: around}
-	}}
-}
-
-var panicsIfUnlockFails = fragileSubject(func(l *fragileLock, unlock func() error) error {
-	if unlock() != nil {
-		panic("Unlock has failed")
-	}
-	return nil
-})
-
-func TestPanicInARunHasThatRun(t *testing.T) {
-	race, err := races.Find("misdelete")
-	require.NoError(t, err)
-	bounds := explorer.Bounds{Actors: 2, Expiries: 1}
-	explored := explorer.Explore(t, panicsIfUnlockFails, bounds)
-	require.Positive(t, explored.Schedules)
-	replayed := explorer.Replay(t, panicsIfUnlockFails, bounds, explored.Schedule)
-	require.Equal(t, explored.String(), replayed.String())
-	for _, run := range []verdict.Report{explored, simulations.NewRunner(panicsIfUnlockFails).Play(t, race.Scenario)} {
-		require.Equal(t, cause.Panic, run.Cause)
-		require.NotEmpty(t, run.Trace)
-		require.Contains(t, run.String(), "TryLock() = true, Unlock()")
-	}
-}
-
-// The lab ends the goroutines of a process that crashes, which runs their deferred calls. A real crash does not.
-func TestDeferredCallsOfACrashedProcessDoNotCount(t *testing.T) {
-	subject := fragileSubject(func(l *fragileLock, unlock func() error) error {
-		defer func() {
-			if l.state {
-				panic("unlock of unlocked mutex")
-			}
-		}()
-		l.state = true
-		err := unlock()
-		l.state = false
-		return err
-	})
-	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, OnlyCrashes: true}
-	explorer.Explore(t, subject, bounds).Require(t, verdict.Holds, "")
 }
 
 // endsTwice exits if first is true, and again in its next call, which is in the next child.
@@ -324,6 +212,30 @@ func TestPanicInAGroupNamesTheLocksLine(t *testing.T) {
 			"lock.renew()\n\tlock/lock.go:12 +0x1\n" +
 			group + ".func1()\n\t" + file + ":90 +0x1\n" +
 			"created by " + group + " in goroutine 1\n\t" + file + ":80 +0x1\n"
-		require.Equal(t, "lock/lock.go:12, in renew", new(executable).explainPanic(dump).at)
+		require.Equal(t, "lock/lock.go:12, in renew", new(executable).explainPanic(dump).At)
 	}
+}
+
+// Only a sequence calls Unlock before TryLock, among the steps before the rules.
+func TestLockThatEndsTheProcessInASequence(t *testing.T) {
+	testlevel.Long(t)
+	t.Parallel()
+	source := strings.Replace(lockWithToken("\"crypto/rand\"\n\t\"log\"", "rand.Text()"),
+		"	return l.client.Eval(", "	if l.token == \"\" {\n		log.Fatal()\n	}\n	return l.client.Eval(", 1)
+	lock := Lock{Folder: writeFolder(t, map[string]string{"lock.go": source}), Length: 2, Bounds: explorer.Bounds{Expiries: noExpiry}}
+	together, err := BuildTogether(t.Context(), root, []Lock{lock})
+	require.NoError(t, err)
+	defer together.Remove()
+	lock.Together = together
+
+	c := conclude(t, lock)
+	require.Equal(t, only(oracle.Sound), c.Broken)
+	found := c.Violations[0]
+	require.True(t, found.Sequences, found.Story)
+	require.Contains(t, found.Story, "lock.go:31")
+	require.Contains(t, found.Story, sequences.Calls(found.Replay()))
+	require.NotEmpty(t, c.Rules, "the judge continues after that")
+
+	lock.Schedule = found.Replay()
+	require.Equal(t, found.Story, conclude(t, lock).Last().Story)
 }

@@ -6,7 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/judge/childreport"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -22,14 +23,14 @@ func dataRaceReport(stacks string) string {
 func TestFirstDataRaceIsShownInFull(t *testing.T) {
 	first := "Write by goroutine 7:" + strings.Repeat("\n  lock.go:12", 300)
 	output := "printed by the lock" + dataRaceReport(first) + dataRaceReport("a later report") + failedTest
-	_, e := new(executable).explainExit(parent.Ending{}, output)
-	for want, earlier := range map[verdict.Verdict][]Finding{
+	_, e := new(executable).explainExit(childreport.Ending{}, output)
+	for want, earlier := range map[verdict.Verdict][]findings.Finding{
 		verdict.NotJudged: nil,
-		verdict.Broken:    {realTimeRace("misdelete", oracle.Sound)},
+		verdict.Broken:    {{Race: "misdelete", Verdict: verdict.Broken, Invariant: oracle.Sound}},
 	} {
-		j := Judged{Findings: earlier}
-		j.processEnded(e)
-		c := j.printable().Conclude(Lock{})
+		j := findings.Judged{Findings: earlier}
+		j.ProcessEnded(e)
+		c := Lock{}.Conclude(j.Printable())
 		require.Equal(t, want, c.Verdict)
 		for _, advice := range []string{adviceOf(c), markdown.Render(c.GuidanceInMarkdown()[0], false)} {
 			require.Regexp(t, `WARNING: DATA RACE\n *Write by goroutine 7:(\n +lock.go:12){300}`, advice)
@@ -47,7 +48,7 @@ func TestDataRaceExplainsNoOtherExit(t *testing.T) {
 		cause.EndedElsewhere: {Lock{}, failedTest + "panic: in a library\n"},
 		cause.JudgeFailed:    {Lock{Program: "python3 adapter.py"}, failedTest}, // only the lab's code runs in the child
 	} {
-		_, e := (&executable{named: test.lock}).explainExit(parent.Ending{}, dataRaceReport("stacks")+test.end)
-		require.Equal(t, want, e.cause)
+		_, e := (&executable{named: test.lock}).explainExit(childreport.Ending{}, dataRaceReport("stacks")+test.end)
+		require.Equal(t, want, e.Cause)
 	}
 }

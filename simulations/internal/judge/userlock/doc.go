@@ -1,14 +1,9 @@
 // Package userlock judges a lock in any folder, or a program. The lock runs in a child process, because it may panic,
 // exit or never return. Lock.Run in userlock.go shows the whole flow.
 //
-// In the parent, build.go builds the child, start.go runs it, crash.go explains how it ended, and position.go finds the
-// lock's line. result.go has what it returns, through package parent. conclusion.go draws the conclusion, by the table in policy.go.
-//
-// In the child, child.go receives the request, and all_steps.go lists what to do: examine the lock, and then try races,
-// explorations, sequences and rules. go_lock.go and program.go have what differs between a lock in Go and a program.
-// choose_ttl.go finds a TTL that suits a program's watchdog, and own_server.go provides a program's servers.
-// clarify.go corrects findings that would hide their cause, and scripts.go notices a script that is never sent.
-// handler_steps.go judges an exercise of the ticket shop instead. The comment of Lock.Run lists what is tried more than once.
+// This package is the parent process: build.go builds the child, start.go runs it, crash.go explains how it ended, and
+// position.go finds the lock's line. In the child, package examine tests the lock and reports its findings, from which
+// package conclusion derives the verdict.
 //
 // # What the judge checks
 //
@@ -161,7 +156,7 @@
 //   - creates its own Redis client, or uses another one than go-redis v9;
 //   - uses client.WithTimeout, or keeps a subscription open for the whole process;
 //   - is in a package main, or starts a goroutine that runs until the process ends;
-//   - uses cgo in a package that is copied for each process (see package foreign);
+//   - uses cgo in a package that is copied for each process (see package gobuild);
 //   - needs separate variables of a package that is not copied, such as the standard library. For example, each copy of
 //     the lock's package would register the same flag in init.
 //

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -23,11 +24,11 @@ var expectedVerdicts = []struct {
 	expiries, faults int                // as in explorer.Bounds
 	length           int                // of the sequences
 	verdict          verdict.Verdict
-	broken           oracle.Invariant   // for Broken without promises
-	consequence      Consequence        // for Broken; "": any
-	reason           string             // for NotJudged: a part of it
-	conflict         trace.ConflictKind // for Broken: of the last event of the worst violation; "": any
-	shows            string             // for Broken: a part of the timeline
+	broken           oracle.Invariant       // for Broken without promises
+	consequence      conclusion.Consequence // for Broken; "": any
+	reason           string                 // for NotJudged: a part of it
+	conflict         trace.ConflictKind     // for Broken: of the last event of the worst violation; "": any
+	shows            string                 // for Broken: a part of the timeline
 
 	short bool // judge the lock at the quick level, too
 }{
@@ -42,7 +43,7 @@ var expectedVerdicts = []struct {
 	{folder: "counter", promises: only(oracle.OwnerOnly), faults: 1, verdict: verdict.Holds},
 	{folder: "counter", promises: only(oracle.NoOrphan), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "crashes"},
 	{folder: "blocked_pop", promises: safety, faults: 1, verdict: verdict.Holds},
-	{folder: "dead_waiter", promises: only(oracle.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, conflict: trace.FreeTooLong, consequence: Blocked},
+	{folder: "dead_waiter", promises: only(oracle.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, conflict: trace.FreeTooLong, consequence: conclusion.Blocked},
 	{folder: "nanoseconds", promises: only(oracle.OwnerOnly), verdict: verdict.Holds},
 	{folder: "time_as_argument", promises: only(oracle.OwnerOnly), verdict: verdict.Holds},
 	{folder: "redis_time", promises: only(oracle.OwnerOnly), verdict: verdict.Holds},
@@ -63,7 +64,7 @@ var expectedVerdicts = []struct {
 	{folder: "fair_queue", promises: only(oracle.OwnerOnly), verdict: verdict.Holds},
 	{folder: "fair_queue", promises: only(oracle.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, shows: "reply lost"},
 	{folder: "random_delay", promises: only(oracle.OwnerOnly), verdict: verdict.Holds},
-	{folder: "late_subscription", promises: only(oracle.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, conflict: trace.FreeTooLong, shows: "free for 10s", consequence: Delay},
+	{folder: "late_subscription", promises: only(oracle.BoundedWait), expiries: noExpiry, faults: 1, verdict: verdict.Broken, conflict: trace.FreeTooLong, shows: "free for 10s", consequence: conclusion.Delay},
 	{folder: "watchdog", verdict: verdict.Holds},
 	{folder: "endless_watchdog", promises: only(oracle.NoOrphan), verdict: verdict.Broken, conflict: trace.SendsAfterEnd},
 	{folder: "heartbeat", promises: only(oracle.OwnerOnly), faults: 1, verdict: verdict.Broken, conflict: trace.KeyDeleted},
@@ -100,7 +101,7 @@ func TestExpectedVerdicts(t *testing.T) {
 			}
 			judged, err := lock.Run(t.Context(), root, nil)
 			require.NoError(t, err)
-			c := judged.Conclude(lock)
+			c := lock.Conclude(judged)
 			story := ""
 			for _, violation := range c.Violations {
 				story += violation.Story
@@ -116,7 +117,7 @@ func TestExpectedVerdicts(t *testing.T) {
 				require.Equal(t, test.conflict, events[len(events)-1].Conflict.Kind, story)
 			}
 			if test.consequence != "" {
-				require.Equal(t, test.consequence, c.Violations[0].Consequence(), story)
+				require.Equal(t, test.consequence, conclusion.ConsequenceOf(c.Violations[0]), story)
 			}
 			if test.broken != "" {
 				require.Equal(t, only(test.broken), c.Broken, story)
@@ -140,5 +141,28 @@ func TestEveryLockHasAnExpectedVerdict(t *testing.T) {
 	}
 	for _, folder := range folders {
 		require.True(t, expected[folder.Name()], "%s is not in expectedVerdicts", folder.Name())
+	}
+}
+
+// Without sequences, only a rule finds the second holder of these locks.
+func TestViolationOfRuleHasRunAndStage(t *testing.T) {
+	testlevel.Long(t)
+	t.Parallel()
+	stages := map[string]string{"plain_delete": "2", "fails_open": "1"}
+	together, err := BuildTogether(t.Context(), root, []Lock{{Folder: lockFolder("plain_delete")}, {Folder: lockFolder("fails_open")}})
+	require.NoError(t, err)
+	t.Cleanup(together.Remove)
+	for folder, stage := range stages {
+		lock := Lock{Folder: lockFolder(folder), Together: together, Offline: true, Bounds: explorer.Bounds{Expiries: noExpiry}}
+		c := conclude(t, lock)
+		violation := c.Violations[len(c.Violations)-1]
+		require.Equal(t, oracle.Exclusion, violation.Invariant, folder)
+		require.Equal(t, stage, c.Solution(violation), folder)
+		require.NotEmpty(t, violation.Transcript, folder)
+
+		lock.Schedule = violation.Replay()
+		again := conclude(t, lock).Last()
+		require.Equal(t, violation.RuleName, again.RuleName, folder)
+		require.Contains(t, again.Story, violation.Transcript, folder)
 	}
 }

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/gobuild"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/stacktrace"
@@ -69,19 +71,14 @@ func (l Lock) withNextStep(reason, adapter string, source gobuild.Lock) string {
 		reason, printable.ProtectPath(source.Relative(filepath.Join(source.Root, adapter))), printable.ProtectPath(source.Relative(target)), command)
 }
 
-// needOwnProcess are the causes for which a lock can be judged only as a program.
-var needOwnProcess = []cause.Cause{
-	cause.OwnConnection, cause.BypassesHooks, cause.GoroutineOfNew, cause.ServesProcess, cause.NotSimulated, cause.RegistersTwice,
-}
-
 // addNextSteps adds the next step to each reason that a program avoids.
 func (p *executable) addNextSteps(o *outcome) {
 	add := func(why cause.Cause, reason *string) {
-		if *reason != "" && slices.Contains(needOwnProcess, why) {
+		if *reason != "" && slices.Contains(conclusion.NeedOwnProcess, why) {
 			*reason = p.named.withNextStep(*reason, gobuild.ProgramAdapter, p.lock)
 		}
 	}
-	add(o.exit.cause, &o.exit.reason)
+	add(o.exit.Cause, &o.exit.Reason)
 	for i, f := range o.Findings {
 		add(f.Cause, &o.Findings[i].Reason)
 	}
@@ -89,7 +86,7 @@ func (p *executable) addNextSteps(o *outcome) {
 
 // explainPanic explains the panic of a program in Go. It is the fault of the lock, unless it happens
 // in the adapter, or while the program starts or creates the lock.
-func (p *executable) explainPanic(dump string) exit {
+func (p *executable) explainPanic(dump string) findings.Exit {
 	line, _, _ := strings.Cut(dump, "\n")
 	goroutines := stacktrace.Parse(dump)
 	if len(goroutines) == 0 {
@@ -111,9 +108,9 @@ func (p *executable) explainPanic(dump string) exit {
 	case inUse && len(ofLock) > 0:
 		home := path.Dir(ofLock[len(ofLock)-1].File) // of the package that the adapter calls
 		inner := slices.IndexFunc(ofLock, func(f stacktrace.Frame) bool { return path.Dir(f.File) == home })
-		return exit{cause: cause.Fatal, at: p.describe(ofLock[inner]), detail: line}
+		return findings.Exit{Cause: cause.Fatal, At: p.describe(ofLock[inner]), Detail: line}
 	case len(stack) > 0:
-		return exit{cause: cause.ProgramRefused, reason: i18n.Sprintf("the adapter fails at %s: %s", p.describe(stack[0]), line)}
+		return findings.Exit{Cause: cause.ProgramRefused, Reason: i18n.Sprintf("the adapter fails at %s: %s", p.describe(stack[0]), line)}
 	}
 	return p.notInLock(line)
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
@@ -100,7 +101,7 @@ func (at position) stuckAt() stacktrace.Frame {
 }
 
 // explainHang says where a process without progress is stuck. all is the result of findPositions.
-func (p *executable) explainHang(all []position) exit {
+func (p *executable) explainHang(all []position) findings.Exit {
 	bubble := all[0].bubble
 	all = slices.DeleteFunc(all, func(at position) bool { return at.bubble != bubble }) // earlier runs have left those behind
 
@@ -110,9 +111,9 @@ func (p *executable) explainHang(all []position) exit {
 		suspect = all[background]
 	}
 	if unlock >= 0 && suspect.isBackground() {
-		return exit{cause: cause.Stuck, at: p.describe(all[unlock].stuckAt()), watchdog: p.describe(suspect.stuckAt())}
+		return findings.Exit{Cause: cause.Stuck, At: p.describe(all[unlock].stuckAt()), Watchdog: p.describe(suspect.stuckAt())}
 	}
-	return exit{cause: cause.Stuck, at: p.describe(suspect.stuckAt())}
+	return findings.Exit{Cause: cause.Stuck, At: p.describe(suspect.stuckAt())}
 }
 
 // inLock reports whether a call is in the lock's files.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"redislocklab/simulations/internal/judge/parent"
+	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/internal/model/cause"
 )
 
@@ -54,10 +54,10 @@ func TestHangIsExplainedAtAnyMoment(t *testing.T) {
 			for _, order := range [][]string{{leftBehind, c.other, moment}, {moment, c.other, leftBehind}} {
 				p := new(executable)
 				p.Homes = []string{"lock"}
-				e := p.explainFatal(parent.Ending{Kind: parent.Stuck, Stacks: strings.Join(order, "\n")})
+				e := p.explainFatal(childreport.Ending{Kind: childreport.Stuck, Stacks: strings.Join(order, "\n")})
 				const place = "lock/lock.go:1, in "
-				require.Equal(t, place+c.at, e.at, name)
-				require.Equal(t, c.watchdog, strings.TrimPrefix(e.watchdog, place), name)
+				require.Equal(t, place+c.at, e.At, name)
+				require.Equal(t, c.watchdog, strings.TrimPrefix(e.Watchdog, place), name)
 			}
 		}
 	}
@@ -89,10 +89,10 @@ func TestHangIsExplainedDuringGarbageCollection(t *testing.T) {
 				p.Homes = []string{"lock"}
 				dump := append([]string{stack(0, state, c.loop...), c.other}, bystanders...)
 				for range 2 {
-					e := p.explainFatal(parent.Ending{Kind: parent.Stuck, Stacks: strings.Join(dump, "\n")})
-					require.Equal(t, cause.Stuck, e.cause)
-					require.Equal(t, place+c.at, e.at)
-					require.Equal(t, c.watchdog, strings.TrimPrefix(e.watchdog, place))
+					e := p.explainFatal(childreport.Ending{Kind: childreport.Stuck, Stacks: strings.Join(dump, "\n")})
+					require.Equal(t, cause.Stuck, e.Cause)
+					require.Equal(t, place+c.at, e.At)
+					require.Equal(t, c.watchdog, strings.TrimPrefix(e.Watchdog, place))
 					slices.Reverse(dump)
 				}
 			})

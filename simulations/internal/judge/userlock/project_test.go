@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/gobuild"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -28,12 +30,6 @@ func singletonLock(keep string) string {
 	lock := lockWithToken(`"crypto/rand"; "sync"`, "rand.Text()")
 	lock = strings.NewReplacer("{ return &Lock{", "{ "+keep+"; return &Lock{", "l.client", "shared").Replace(lock)
 	return lock + "\nvar shared redis.UniversalClient\n\nvar once sync.Once\n"
-}
-
-func conclude(t *testing.T, lock Lock) Conclusion {
-	judged, err := lock.Run(t.Context(), root, nil)
-	require.NoError(t, err)
-	return judged.Conclude(lock)
 }
 
 // The lock is in the folder shop. Those that count their tokens break only if each process has its own counter.
@@ -208,9 +204,9 @@ func TestPackageAdapterWithoutNilCheck(t *testing.T) {
 	c := conclude(t, Lock{Folder: "lock/testdata/judge", Dir: dir, Bounds: explorer.Bounds{Actors: 2, Faults: 2}})
 	require.Equal(t, verdict.Broken, c.Verdict, c.Compiler+c.Reason)
 	require.Equal(t, cause.PanicUnacquired, c.Explorations[0].Cause)
-	remark := c.Explorations[0].Remark()
+	remark := conclusion.Remark(c.Explorations[0])
 	require.Contains(t, remark, "nil")
-	require.True(t, slices.ContainsFunc(c.Rules, func(f Finding) bool { return !f.Convention && f.asViolation().Remark() == remark }))
+	require.True(t, slices.ContainsFunc(c.Rules, func(f findings.Finding) bool { return !f.Convention && f.Cause == cause.PanicUnacquired }))
 }
 
 func TestProgramMayBeCommand(t *testing.T) {

@@ -14,16 +14,19 @@ import (
 	"sync"
 	"time"
 
-	"redislocklab/simulations/internal/judge/parent"
-	"redislocklab/simulations/internal/judge/standin"
+	"redislocklab/simulations/internal/judge/childreport"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/judge/intercept"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
 // command prepares a child process for the request.
-func (p *executable) command(ctx context.Context, r request) (*exec.Cmd, error) {
-	r.Files = nil // they are built in
+func (p *executable) command(ctx context.Context, r examine.Request) (*exec.Cmd, error) {
 	r.Command = p.adapter
 	r.Dir = cmp.Or(r.Dir, p.lock.Root)
 	text, err := json.Marshal(r)
@@ -31,8 +34,8 @@ func (p *executable) command(ctx context.Context, r request) (*exec.Cmd, error) 
 		return nil, err
 	}
 	child := exec.CommandContext(ctx, p.Path, "-test.run="+TestPattern(p.Test), "-test.timeout=0")
-	child.Env = append(os.Environ(), requestVariable+"="+string(text))
-	child.Env = append(child.Env, parent.Environment(p.reportFile())...)
+	child.Env = append(os.Environ(), examine.RequestVariable+"="+string(text))
+	child.Env = append(child.Env, childreport.Environment(p.reportFile())...)
 	child.Env = append(child.Env, "GOGC=100") // a lock that leaks memory is noticed only after a garbage collection
 	if r.Test == "" {
 		child.Dir = p.temp // files that the lock writes are removed with it
@@ -68,19 +71,19 @@ func run(child *exec.Cmd) error {
 
 // outcome is what a child process has reported, and how it has ended.
 type outcome struct {
-	results
-	ending parent.Ending // if the lab has ended it
-	exit   exit          // if it has not finished
+	examine.Results
+	ending childreport.Ending // if the lab has ended it
+	exit   findings.Exit      // if it has not finished
 }
 
 func (o outcome) needsRealTime() bool {
-	return o.ending.Kind == parent.NeedsRealTime || o.ending.Kind == parent.MetLimit
+	return o.ending.Kind == childreport.NeedsRealTime || o.ending.Kind == childreport.MetLimit
 }
 
 // read returns the latest report of the child.
-func (p *executable) read() (parent.Report, results, error) {
-	report, err := parent.Read(p.reportFile())
-	r := results{Remaining: math.MaxInt} // before the first step
+func (p *executable) read() (childreport.Report, examine.Results, error) {
+	report, err := childreport.Read(p.reportFile())
+	r := examine.Results{Remaining: math.MaxInt} // before the first step
 	if err == nil && report.Results != nil {
 		err = json.Unmarshal(report.Results, &r)
 	}
@@ -88,13 +91,13 @@ func (p *executable) read() (parent.Report, results, error) {
 }
 
 // judge runs a child process until it ends, and passes the current step to progress.
-func (p *executable) judge(ctx context.Context, r request, progress func(Finding)) (outcome, error) {
+func (p *executable) judge(ctx context.Context, r examine.Request, progress func(findings.Finding)) (outcome, error) {
 	_ = os.Remove(p.reportFile()) // of the previous child
 	child, err := p.command(ctx, r)
 	if err != nil {
 		return outcome{}, err
 	}
-	child.Env = append(child.Env, standin.PatienceVariable+"="+r.patience().String())
+	child.Env = append(child.Env, intercept.PatienceVariable+"="+p.named.patience().String())
 	var output headTailBuffer
 	child.Stdout, child.Stderr = &output, &output
 	stop := make(chan struct{})
@@ -110,7 +113,7 @@ func (p *executable) judge(ctx context.Context, r request, progress func(Finding
 }
 
 // follow passes the current step to progress, four times a second until stop is closed.
-func (p *executable) follow(progress func(Finding), stop <-chan struct{}) {
+func (p *executable) follow(progress func(findings.Finding), stop <-chan struct{}) {
 	warned := false
 	for {
 		select {
@@ -121,28 +124,28 @@ func (p *executable) follow(progress func(Finding), stop <-chan struct{}) {
 		report, r, err := p.read()
 		if why := whySlow(report); why != "" && !warned {
 			warned = true
-			progress(Finding{Cause: cause.SlowProgram, Step: why})
+			progress(findings.Finding{Cause: cause.SlowProgram, Step: why})
 		}
 		if err == nil && len(r.Findings) > 0 {
-			progress(r.currentStep())
+			progress(currentStep(r))
 		}
 	}
 }
 
 // currentStep returns the step to show as progress. If a long lease slows the races down, that is only a title that says so.
-func (r results) currentStep() Finding {
-	f := Judged{Findings: []Finding{r.Last()}}.printable().Last()
-	if f.OnServer && r.Choice.isLonger() {
-		return Finding{Step: i18n.Sprintf("%s (the races take longer with a TTL of %s)", f.Race, r.Choice.TTL)}
+func currentStep(r examine.Results) findings.Finding {
+	f := findings.Judged{Findings: []findings.Finding{r.Last()}}.Printable().Last()
+	if f.OnServer && r.Choice.IsLonger() {
+		return findings.Finding{Step: i18n.Sprintf("%s (the races take longer with a TTL of %s)", f.Race, r.Choice.TTL)}
 	}
-	if f.OnServer && r.ConstantLease > leaseOfTest {
-		return Finding{Step: i18n.Sprintf("%s (races take longer with a lease of %s)", f.Race, trace.Seconds(r.ConstantLease))}
+	if f.OnServer && r.ConstantLease > findings.LeaseOfTest {
+		return findings.Finding{Step: i18n.Sprintf("%s (races take longer with a lease of %s)", f.Race, trace.Seconds(r.ConstantLease))}
 	}
 	return f
 }
 
 // whySlow says why judging a program will take very long and what to change. It returns "" if there is no sign of that.
-func whySlow(r parent.Report) string {
+func whySlow(r childreport.Report) string {
 	switch {
 	case r.TrySleeps > 0:
 		return i18n.Sprintf(`A refused "try" sleeps for about %s, so judging can take an hour or more. `+
@@ -160,24 +163,23 @@ func (p *executable) outcome(output string, state *os.ProcessState) (outcome, er
 	if err != nil {
 		return outcome{}, err
 	}
-	o := outcome{results: r, ending: report.Ending}
-	o.Printed, o.reentrant, o.choice = p.lock.RealPaths(output), r.Reentrant, r.Choice
-	o.unsentScript = r.UnsentScript
+	o := outcome{Results: r, ending: report.Ending}
+	o.Printed = p.lock.RealPaths(output)
 	switch {
 	case o.Remaining == 0:
 	case state.ExitCode() < 0: // killed, though not by the judge
-		o.exit.cause, o.exit.reason = cause.Killed, i18n.Sprintf("the system killed the judge's process (%s); is there enough memory?", state)
+		o.exit.Cause, o.exit.Reason = cause.Killed, i18n.Sprintf("the system killed the judge's process (%s); is there enough memory?", state)
 	case secondRegistration.MatchString(output):
 		o.Printed = ""
-		o.exit.cause, o.exit.reason = cause.RegistersTwice, i18n.Sprintf("%s registers a name in a package that all simulated processes share", p.culprit().Name())
+		o.exit.Cause, o.exit.Reason = cause.RegistersTwice, i18n.Sprintf("%s registers a name in a package that all simulated processes share", p.culprit().Name())
 	default:
 		o.Printed, o.exit = p.explainExit(report.Ending, output)
 	}
-	o.exit.culprit, o.exit.calls = p.culprit(), report.Ending.Calls
+	o.exit.Culprit, o.exit.Calls = p.culprit(), report.Ending.Calls
 	if o.Last().Sequences {
-		o.exit.sequence = parent.LastMark(p.reportFile())
+		o.exit.Sequence = childreport.LastMark(p.reportFile())
 	}
-	o.Printed = ofLastRun(o.Printed)
+	o.Printed = examine.OfLastRun(o.Printed)
 	p.addNextSteps(&o)
 	p.lacks = cmp.Or(report.Lacks, p.lacks)
 	o.withdrawReactions(p.lacks)
@@ -203,3 +205,25 @@ func (b *headTailBuffer) Write(p []byte) (int, error) {
 }
 
 func (b *headTailBuffer) String() string { return string(b.head) + string(b.tail) }
+
+// withdrawReactions withdraws what may only be the reaction of the lock to a feature that the embedded Redis lacks.
+func (o *outcome) withdrawReactions(feature string) {
+	if feature == "" {
+		return
+	}
+	report := verdict.OfMissingFeature(feature)
+	if o.exit.Crashed() && !o.Last().OnServer {
+		o.exit = findings.Exit{Cause: report.Cause, Reason: report.Reason}
+	}
+	for i, f := range o.Findings {
+		if mayBeReaction(f) {
+			f.Message, f.Transcript, f.Admitted = "", "", false
+			o.Findings[i] = f.With(report)
+		}
+	}
+}
+
+// mayBeReaction reports whether a missing feature can explain a finding. Other runs notice that by themselves.
+func mayBeReaction(f findings.Finding) bool {
+	return f.Verdict == verdict.Broken && !f.OnServer && (f.Invariant == oracle.Sound || f.Rule != "")
+}

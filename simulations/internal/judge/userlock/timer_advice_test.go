@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/races"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
@@ -65,7 +67,7 @@ func TestFollowingTheAdviceAboutATimer(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c := concludeLock(t, timerLock(t, slices.Concat(test.design, test.bug)...))
+			c := conclude(t, timerLock(t, slices.Concat(test.design, test.bug)...))
 			require.Contains(t, c.Broken, oracle.Told)
 			shown := c.Violations[slices.Index(c.Broken, oracle.Told)]
 			require.Equal(t, test.explored, shown.Race != test.race, shown.Story)
@@ -75,7 +77,7 @@ func TestFollowingTheAdviceAboutATimer(t *testing.T) {
 			}
 			require.Equal(t, test.race != hangs, strings.Contains(advice, blamesTheReply), advice)
 
-			c = concludeLock(t, timerLock(t, slices.Concat(test.design, renewalsFromSend, advisedMargin)...))
+			c = conclude(t, timerLock(t, slices.Concat(test.design, renewalsFromSend, advisedMargin)...))
 			require.Equal(t, verdict.Holds, c.Verdict, "%s%v", c.Reason, c.Broken)
 			require.NotContains(t, adviceOf(c), countFromTheSend)
 		})
@@ -88,7 +90,7 @@ func TestRefusingASlowAcquisitionKeepsTheVerdict(t *testing.T) {
 		return false, errors.Join(errors.New("too slow"), l.client.Eval(ctx, release, []string{l.key}, token).Err())
 	}
 	l.token = token`}
-	c := concludeLock(t, timerLock(t, slices.Concat(renewalsFromSend, advisedMargin, refuses)...))
+	c := conclude(t, timerLock(t, slices.Concat(renewalsFromSend, advisedMargin, refuses)...))
 	require.Equal(t, verdict.Holds, c.Verdict, "%s%v", c.Reason, c.Broken)
 	require.Contains(t, c.NotTested, "Not run (slow-acquisition): the lock or its client gives up on a slow acquisition.")
 }
@@ -97,10 +99,10 @@ func TestNoAdviceAboutATimerIfPromisesOmitsTold(t *testing.T) {
 	testlevel.Long(t)
 	lock := timerLock(t)
 	lock.Race = races.SlowRenewal.Name
-	c := concludeLock(t, lock)
+	c := conclude(t, lock)
 	require.Contains(t, adviceOf(c), countFromTheSend)
-	c.Promises, c.selected = only(oracle.OwnerOnly), true
-	require.Empty(t, c.timerAdvice())
+	c.Promises, c.Selected = only(oracle.OwnerOnly), true
+	require.NotContains(t, strings.Join(c.GuidanceInMarkdown(), " "), countFromTheSend)
 }
 
 // make replay prints only the story.
@@ -114,13 +116,38 @@ func TestReplayMentionsTheSlowReplies(t *testing.T) {
 		} {
 			lock := timerLock(t, replacements...)
 			lock.Race = race
-			found := concludeLock(t, lock).Last()
+			found := conclude(t, lock).Last()
 			require.Equal(t, want, found.Verdict, found.Story)
 			story := strings.Join(strings.Fields(found.Story), " ")
-			require.Equal(t, found.hasVerdict(), strings.Contains(story, slowReplies), found.Story)
-			for line := range strings.SplitSeq(found.introduceSlowNetwork(), "\n") {
+			require.Equal(t, found.HasVerdict(), strings.Contains(story, slowReplies), found.Story)
+			for line := range strings.SplitSeq(strings.TrimSuffix(found.Story, found.Run.String()), "\n") {
 				require.LessOrEqual(t, len(line), 68, "TestLock's subtests have no more room: %s", line)
 			}
 		}
 	}
+}
+
+func TestAdviceFixesAConstantRenewalInterval(t *testing.T) {
+	testlevel.Long(t)
+	source, err := os.ReadFile("testdata/every_3s/lock.go")
+	require.NoError(t, err)
+	concludeAfter := func(replacements ...string) conclusion.Conclusion {
+		lock := Lock{Folder: "simulations/internal/judge/userlock/testdata/every_3s", Bounds: DefaultBounds(), Length: DefaultLength(), Offline: true}
+		lock.Files = findings.Files{"lock.go": []byte(strings.NewReplacer(replacements...).Replace(string(source)))}
+		return conclude(t, lock)
+	}
+
+	original := concludeAfter()
+	require.Equal(t, verdict.Broken, original.Verdict, original.Reason)
+	require.Contains(t, adviceOf(original), "renew it every third of the TTL")
+
+	fixed := concludeAfter("3 * time.Second", "ttl / 3")
+	require.Equal(t, verdict.Holds, fixed.Verdict, fixed.Reason)
+	short, _ := fixed.Race("short-ttl")
+	require.Equal(t, verdict.Holds, short.Verdict)
+	require.NotContains(t, strings.Join(fixed.NotTested, " "), "Shorter leases")
+
+	withMinimum := concludeAfter("ttl < time.Millisecond", "ttl < time.Second") // still loses a lease of two seconds
+	require.Equal(t, verdict.Holds, withMinimum.Verdict, withMinimum.Reason)
+	require.Contains(t, strings.Join(withMinimum.NotTested, " "), "shorter than the judge's TTL of 10s")
 }

@@ -1,16 +1,18 @@
 package userlock
 
 import (
-	"cmp"
 	"context"
-	"os"
 	"time"
 
 	"redislocklab/simulations/internal/check/explorer"
-	"redislocklab/simulations/internal/judge/parent"
-	"redislocklab/simulations/internal/judge/standin"
+	"redislocklab/simulations/internal/check/sequences"
+	"redislocklab/simulations/internal/judge/childreport"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/judge/intercept"
+	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
-	"redislocklab/simulations/internal/ui/commands"
 )
 
 // Lock says which lock to judge, and how.
@@ -30,45 +32,28 @@ type Lock struct {
 	Constructor string // the function that returns a lock; "": New, or Subject; "Buy": a handler of the ticket shop
 	Test        string // the name of the test of this program that calls Judge, for a lock that cannot be built separately
 
-	Files     Files         // replace the Go files and scripts in the folder; nil: use those
-	Checklist *Checklist    // judge only this, up to the first step that does not hold; nil: judge everything
-	Together  *Together     `json:"-"` // if the lock was built together with others
-	Patience  time.Duration // end the child after this CPU time without progress; 0: some seconds
+	Files     findings.Files     // replace the Go files and scripts in the folder; nil: use those
+	Checklist *examine.Checklist // judge only this, up to the first step that does not hold; nil: judge everything
+	Together  *Together          `json:"-"` // if the lock was built together with others
+	Patience  time.Duration      // end the child after this CPU time without progress; 0: some seconds
 }
 
-// name returns the folder, the command, or the class in Java.
-func (l Lock) name() string { return cmp.Or(commands.ProgramName(l.Program), l.Folder) }
+// request returns what to ask of the first child.
+func (l Lock) request() examine.Request {
+	return examine.Request{
+		Folder: l.Folder, Program: l.Program, Dir: l.Dir, Bounds: l.Bounds, For: l.For, Length: l.Length,
+		Race: l.Race, Schedule: l.Schedule, Test: l.Test, Offline: l.Offline, StopsEarly: l.StopsEarly, Checklist: l.Checklist,
+	}
+}
+
+// Conclude returns the verdict for what Run has found.
+func (l Lock) Conclude(j findings.Judged) conclusion.Conclusion {
+	r := l.request()
+	return conclusion.Draw(j, r.Name(), r.Argument(), l.Bounds.Check != nil)
+}
 
 // needsBuild is false if the running executable can judge the lock.
 func (l Lock) needsBuild() bool { return l.Test == "" && l.Program == "" }
-
-// usesRedisURL reports whether races run on the user's own server.
-func (l Lock) usesRedisURL() bool { return os.Getenv("REDIS_URL") != "" && !l.Offline }
-
-// argument returns how the user names the lock in a command.
-func (l Lock) argument() string {
-	if l.Program != "" {
-		return commands.Program(l.Program)
-	}
-	return l.Folder
-}
-
-// Checklist is what an exercise requires of a lock, in this order. Bounds and For do not apply to it.
-type Checklist struct {
-	SkippedRules []string          // rules of the contract that are not checked; all others come first
-	Races        []string          // "misdelete"
-	RuleGroups   []RuleGroup       // rules that are checked here instead of at the beginning
-	Explorations []explorer.Bounds // every interleaving within these bounds
-	LastRaces    []string
-	LastRules    []string // rules of the contract that are checked at the end instead of at the beginning
-}
-
-// RuleGroup has rules of the contract that are reported as one step.
-type RuleGroup struct {
-	Name   string
-	Rules  []string
-	Number int // of the step of an exercise that has these rules, from 1; 0: none
-}
 
 // BuildStep is the step that Run reports while it compiles the lock.
 const BuildStep = "go build"
@@ -78,7 +63,7 @@ const maxStarts = 3
 
 // Run builds the lock and judges it. root is the folder of go.mod. Some times a second, Run passes the
 // current step to progress, which may be nil. The result contains everything that is wrong with the lock;
-// an error means that the judge could not do its work. Judged.Conclude gives the verdict.
+// an error means that the judge could not do its work. Conclude gives the verdict.
 //
 // Some things are tried more than once. These are the retries, from the outermost to the innermost:
 //
@@ -93,54 +78,54 @@ const maxStarts = 3
 //     because the lock may have been late.
 //   - If the lab itself is late in real time, or a run misses a premise of its race, realredis.Play begins the run again. After
 //     three tries, it is not judged.
-func (l Lock) Run(ctx context.Context, root string, progress func(Finding)) (Judged, error) {
+func (l Lock) Run(ctx context.Context, root string, progress func(findings.Finding)) (findings.Judged, error) {
 	if progress == nil {
-		progress = func(Finding) {}
+		progress = func(findings.Finding) {}
 	}
 
 	// Build the lock together with the judge.
-	progress(Finding{Step: l.firstStep()})
+	progress(findings.Finding{Step: l.firstStep()})
 	built, err := l.build(ctx, root)
 	if err != nil {
 		return refused(err)
 	}
 	defer built.remove()
 
-	var all Judged
-	request := request{Lock: l}
+	var all findings.Judged
+	request := l.request()
 	for starts := 1; ; starts++ {
 		// A child examines the lock, and takes the remaining steps: see allSteps and checklistSteps.
 		child, err := built.judge(ctx, request, progress)
 		if err != nil {
-			return all.printable(), err
+			return all.Printable(), err
 		}
 
 		// If a program cannot be simulated, begin again in real time.
 		if child.needsRealTime() && request.RealTime == "" {
-			all = Judged{}
-			request.Remaining, request.RealTime, request.MetLimit = 0, child.ending.Brief, child.ending.Kind == parent.MetLimit
+			all = findings.Judged{}
+			request.Remaining, request.RealTime, request.MetLimit = 0, child.ending.Brief, child.ending.Kind == childreport.MetLimit
 			continue
 		}
 
 		// If a later child ends before its first step, no finding is about that end, and those so far remain valid.
 		if request.Remaining > 0 && len(child.Findings) == 0 {
-			all.endedBeforeFirstStep(child, l)
-			return all.printable(), nil
+			l.endedBeforeFirstStep(&all, child)
+			return all.Printable(), nil
 		}
-		all.add(child.Judged)
+		all.Add(child.Judged)
 		if child.Remaining == 0 {
-			return all.printable(), nil
+			return all.Printable(), nil
 		}
 
 		// The child has ended in a step. Another one takes the steps after that, if that makes sense.
-		canContinue := all.processEnded(child.exit)
+		canContinue := all.ProcessEnded(child.exit)
 		request.Remaining = child.Remaining - 1
 		if request.Remaining == 0 || l.Checklist != nil { // a checklist ends at the first step that does not hold
-			return all.printable(), nil
+			return all.Printable(), nil
 		}
 		if !canContinue || starts >= maxStarts {
 			all.Incomplete = true
-			return all.printable(), nil
+			return all.Printable(), nil
 		}
 	}
 }
@@ -149,7 +134,7 @@ func (l Lock) firstStep() string {
 	if l.needsBuild() {
 		return i18n.Mark(BuildStep)
 	}
-	return l.name()
+	return l.request().Name()
 }
 
 func (l Lock) patience() time.Duration {
@@ -157,9 +142,31 @@ func (l Lock) patience() time.Duration {
 	case l.Patience > 0:
 		return l.Patience
 	case l.Checklist != nil:
-		return standin.UsualPatience
-	case l.usesRedisURL(): // races on a server run in real time
+		return intercept.UsualPatience
+	case l.request().UsesRedisURL(): // races on a server run in real time
 		return 2 * time.Minute
 	}
 	return 3 * time.Second // rules that hang would otherwise take most of the time
 }
+
+// endedBeforeFirstStep records the end of a later child that has no finding. Its reason matters only if the lock is not
+// broken already: it then says why steps are missing.
+func (l Lock) endedBeforeFirstStep(j *findings.Judged, child outcome) {
+	j.Printed += child.Printed
+	j.Incomplete = true
+	if !child.exit.Crashed() && l.Conclude(*j).Verdict != verdict.Broken {
+		j.KeepFirstExit(child.exit)
+	}
+}
+
+// DefaultCommands is a limit for Bounds.MaxCommands that most locks do not reach. A core sends so many in 10 to 20
+// seconds.
+const DefaultCommands = 100_000
+
+// DefaultBounds returns the bounds of a judge who is given none.
+func DefaultBounds() explorer.Bounds {
+	return explorer.Bounds{Actors: 2, Expiries: 1, Faults: 1, MaxCommands: DefaultCommands}
+}
+
+// DefaultLength returns the Length with which make judge and locktest judge a lock.
+func DefaultLength() int { return sequences.DefaultBounds().Length }

@@ -2,9 +2,7 @@ package userlock
 
 import (
 	"context"
-	"io/fs"
 	"net"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,70 +12,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/explorer"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
 )
-
-const root = "../../../.."
-
-// tokenLock is correct if its tokens are unique. TOKEN is the expression that creates one.
-const tokenLock = `package lock
-
-import (
-	"context"
-	"fmt"
-	"time"
-
-	"github.com/redis/go-redis/v9"
-	MORE
-)
-
-type Lock struct {
-	client     redis.UniversalClient
-	key, token string
-}
-
-func New(client redis.UniversalClient, name string) *Lock { return &Lock{client: client, key: "mine:" + name} }
-
-func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	token := fmt.Sprint(TOKEN)
-	taken, err := l.client.SetNX(ctx, l.key, token, ttl).Result()
-	if taken {
-		l.token = token
-	}
-	return taken, err
-}
-
-func (l *Lock) Unlock(ctx context.Context) error {
-	return l.client.Eval(ctx, "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0", []string{l.key}, l.token).Err()
-}
-`
-
-// writeFolder creates a folder with these files.
-func writeFolder(t *testing.T, files map[string]string) string {
-	dir := t.TempDir()
-	for name, text := range files {
-		path := filepath.Join(dir, filepath.FromSlash(name))
-		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
-		require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
-	}
-	return dir
-}
-
-// listing returns the files below dir with their times.
-func listing(t *testing.T, dir string) (all []string) {
-	require.NoError(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		info, noInfo := d.Info()
-		all = append(all, path+info.ModTime().String())
-		return noInfo
-	}))
-	return all
-}
-
-func lockWithToken(importLine, token string) string {
-	return strings.NewReplacer("MORE", importLine, "TOKEN", token).Replace(tokenLock)
-}
 
 // Processes share no package variables, and each has its own process ID.
 func TestProcessesShareNoState(t *testing.T) {
@@ -105,7 +45,7 @@ func TestProcessesShareNoState(t *testing.T) {
 			dir := writeFolder(t, test.files)
 			before := listing(t, dir)
 			lock := Lock{Folder: filepath.Join(dir, test.folder)}
-			judged, err := lock.Run(t.Context(), root, func(Finding) {})
+			judged, err := lock.Run(t.Context(), root, func(findings.Finding) {})
 			require.NoError(t, err)
 			require.True(t, judged.Ran(), "%+v", judged)
 			require.Equal(t, "mine:order", judged.Key)
@@ -223,7 +163,7 @@ func (l *Lock) Unlock(ctx context.Context) error {
 	judged, err := lock.Run(t.Context(), root, nil)
 	require.NoError(t, err)
 	require.Contains(t, judged.Crash, "panic: no")
-	c := judged.Conclude(lock)
+	c := lock.Conclude(judged)
 	require.Equal(t, verdict.Broken, c.Verdict)
 	require.Equal(t, []oracle.Invariant{oracle.OwnerOnly, oracle.Sound}, c.Broken)
 	require.Len(t, c.Explorations, 2)
@@ -244,7 +184,7 @@ func TestRuleThatABubbleCannotRun(t *testing.T) {
 	lock := Lock{Folder: dir}
 	judged, err := lock.Run(t.Context(), root, nil)
 	require.NoError(t, err)
-	c := judged.Conclude(lock)
+	c := lock.Conclude(judged)
 	require.Equal(t, verdict.NotJudged, c.Verdict)
 	for _, f := range c.Rules {
 		if f.RuleName == "two names" {
@@ -257,7 +197,7 @@ func TestRuleThatABubbleCannotRun(t *testing.T) {
 // make raises GOGC for the compiler. That must not raise the memory that a lock can leak.
 func TestChildCollectsGarbageAsUsual(t *testing.T) {
 	t.Setenv("GOGC", "off")
-	child, err := new(executable).command(t.Context(), request{})
+	child, err := new(executable).command(t.Context(), examine.Request{})
 	require.NoError(t, err)
 	require.Contains(t, child.Environ(), "GOGC=100")
 	require.NotContains(t, child.Environ(), "GOGC=off")
@@ -268,7 +208,7 @@ func TestBuildStepIsReportedOnlyForABuild(t *testing.T) {
 	cancel() // the first step is enough
 	for lock, want := range map[*Lock]bool{{Folder: "stage3_lua"}: true, {Program: "./adapter"}: false, {Test: "TestLock"}: false} {
 		var steps []string
-		_, err := lock.Run(ctx, root, func(f Finding) { steps = append(steps, f.Step) })
+		_, err := lock.Run(ctx, root, func(f findings.Finding) { steps = append(steps, f.Step) })
 		require.ErrorIs(t, err, context.Canceled)
 		require.Len(t, steps, 1)
 		require.Equal(t, want, steps[0] == BuildStep, "%+v", lock)
@@ -285,7 +225,7 @@ func TestNewLoadsAScript(t *testing.T) {
 	lock := Lock{Folder: dir, Bounds: explorer.Bounds{Expiries: noExpiry}}
 	judged, err := lock.Run(t.Context(), root, nil)
 	require.NoError(t, err)
-	c := judged.Conclude(lock)
+	c := lock.Conclude(judged)
 	require.Empty(t, c.Crash)
 	require.Equal(t, verdict.Holds, c.Verdict, c.Reason)
 	for _, f := range c.Rules {

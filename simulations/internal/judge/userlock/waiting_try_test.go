@@ -1,19 +1,15 @@
 package userlock
 
 import (
-	"context"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
-	"redislocklab/simulations/locks"
 )
 
 func TestAPassSaysWhetherTryLockWaits(t *testing.T) {
@@ -52,7 +48,7 @@ func TestTryLockThatBreaksInAfterLongRetriesIsBroken(t *testing.T) {
 }
 
 // concludeAfter judges a correct lock whose TryLock starts with the given statement.
-func concludeAfter(t *testing.T, statement string) Conclusion {
+func concludeAfter(t *testing.T, statement string) conclusion.Conclusion {
 	lock := lockWithToken(`"crypto/rand"`, "rand.Text()")
 	start := strings.Index(lock, "(bool, error) {") + len("(bool, error) {")
 	source := lock[:start] + statement + "\n" + lock[start:] + `
@@ -68,65 +64,7 @@ func TestTryLockThatGoesAheadAtItsDeadlineIsBroken(t *testing.T) {
 	c := concludeAfter(t, "l.await(ctx, 30); if ctx.Err() != nil { return true, nil }")
 	require.Equal(t, verdict.Broken, c.Verdict, c.Compiler+c.Reason)
 	require.Equal(t, cause.BreaksIn, c.Violations[0].Cause)
-	require.Equal(t, TwoHolders, c.Violations[0].Consequence())
-}
-
-// persistent retries until it has the lock.
-type persistent struct{ locks.Locker }
-
-func (l persistent) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	for ; ; time.Sleep(730 * time.Millisecond) {
-		if acquired, err := l.Locker.TryLock(ctx, ttl); acquired || err != nil {
-			return acquired, err
-		}
-	}
-}
-
-func TestRetriesAgainstAWatchdogMustBeTurnedOff(t *testing.T) {
-	s := sessionFor(t, "")
-	renewing := flawedSubject("watchdog")
-	s.subject = locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
-		return persistent{renewing.New(client, name)}
-	}}
-	s.Schedule = "Seq:b1.try,a1.try"
-	c := concludeWithoutRules(s)
-	require.Equal(t, verdict.NotJudged, c.Verdict, c.Last().Run)
-	require.Contains(t, strings.Join(c.Guidance, " "), "Turn off TryLock's retries")
-}
-
-func TestProgramThatGoesAheadIfPingFailsIsBroken(t *testing.T) {
-	testlevel.Long(t)
-	lock := programWith(t, "goes ahead if PING fails")
-	lock.Schedule = "Seq:b1.try,a1.try-lost"
-	c := conclude(t, lock)
-	require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
-	require.Equal(t, TwoHolders, c.Violations[0].Consequence())
-}
-
-func TestProgramThatRetriesAfterPingRecoversFromALostReply(t *testing.T) {
-	testlevel.Long(t)
-	realredis.Start(t) // skips the test if it is not installed
-	lock := programWith(t, limitedPrefix+"blpop; retries after PING")
-	lock.Race = "lost-reply"
-	c := concludeLock(t, lock)
-	require.Equal(t, verdict.Holds, c.Last().Verdict, c.Reason+c.Last().Story)
-}
-
-func TestProgressWarnsOfATryThatSleeps(t *testing.T) {
-	testlevel.Long(t)
-	for behaviour, warning := range map[string]string{"sleeps after a refusal": `sleeps for about 0\.[67].*an hour.*retries`, "correct": "^$"} {
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		message := ""
-		_, _ = programWith(t, behaviour).Run(ctx, root, func(f Finding) {
-			if f.Cause == cause.SlowProgram {
-				message = f.Title()
-			} else if f.Race != "" || f.Bounds != nil { // the warning comes before the first step
-				cancel()
-			}
-		})
-		require.Regexp(t, warning, message, behaviour)
-	}
+	require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(c.Violations[0]))
 }
 
 func TestAnErrorForABusyLockGetsOneSentence(t *testing.T) {
@@ -141,9 +79,4 @@ func TestAnErrorForABusyLockGetsOneSentence(t *testing.T) {
 			}
 		}
 	}
-}
-
-func TestAProgramIsNotToldToReturnNil(t *testing.T) {
-	judged := Judged{Findings: []Finding{{RuleName: ruleRefusal, Verdict: verdict.Broken, Cause: cause.RefusalIsError}}}
-	require.Contains(t, judged.Conclude(Lock{Program: "python3 adapter.py"}).Guidance[0], "return `false` instead")
 }

@@ -1,5 +1,5 @@
 // Package faults lists what can go wrong in a run. A fault is one value in All, with its letter, its words, the steps
-// at which it applies, and its effect on a verdict. Package sim injects it.
+// at which it applies, and its effect on a verdict. Package faultsim injects it.
 //
 // list.go has the faults, and fault.go explains their fields.
 //
@@ -9,13 +9,13 @@
 //     letter that no fault has, and that is none of a, b, d, f, i, m, p, t, v, w and x, which have other meanings in a schedule.
 //     Set Excuses to what no lock can prevent after the event. If Redis refuses the command of Unlock, for example, the key
 //     stays, and without KeyLeft the judge would blame the lock.
-//  2. Inject the fault in internal/sim/hook.go. roundTrip.run has the phases of a command in order, and takeFault reports whether
+//  2. Inject the fault in faultsim/hook.go. roundTrip.run has the phases of a command in order, and takeFault reports whether
 //     the fault is due. Record the event with Record. If Redis does not execute the command, also add it to the history of the
 //     process, as requestLost does; otherwise, the explorer merges states that are different. If the client gets an error, set
 //     Unanswered of the process, and yield before you return it, as disconnect does. Timelines show the text of the error
 //     untranslated, so keep it to a word or two.
 //  3. Export the kind in locktest/options.go, and translate the new messages.
-//  4. Run "go test ./simulations/internal/simulator/sim -update", and check the events of the new row in testdata/faults.golden there.
+//  4. Run "go test ./simulations/internal/simulator/faultsim -update", and check the events of the new row in testdata/faults.golden there.
 //  5. See the fault with make replay. Run "make explore STAGE=4 FAULTS=1", and the same for stages 3 and 5. If a lock breaks,
 //     find out whether the lock is wrong, or an excuse is missing.
 //  6. Run "go test -tags long -run TestReductions ./simulations/internal/check/explorer", which takes minutes, and make docs. Update the golden
@@ -30,7 +30,7 @@ import (
 	"redislocklab/simulations/internal/support/i18n"
 )
 
-// ID identifies a fault. Users can see the values, so a new one goes to the end.
+// ID identifies a fault.
 type ID int
 
 const (

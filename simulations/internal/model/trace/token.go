@@ -7,10 +7,18 @@ import (
 	"unicode"
 )
 
+// Nothing in a value says that it is a random token. Doubtful values are treated in two ways, because the mistakes have
+// different consequences:
+//
+//   - MayBeToken accepts them. Package world replaces tokens by names when it compares states. A token that it misses is
+//     different in every run, and then no two states are equal.
+//   - TokensIn rejects them. Package embedded reuses the effects of a script for other tokens. If it took a number for a
+//     token, it would reuse what the script has calculated with another one. A token that it misses costs only time.
+
 // MinTokenLength is the length from which on a value counts as random.
 const MinTokenLength = 16
 
-// MayBeToken reports whether an argument of a command is a token. It also accepts numbers of MinLength
+// MayBeToken reports whether an argument of a command is a token. It also accepts numbers of MinTokenLength
 // characters, and shorter values that are neither numbers nor words. Longer than any token is a script.
 func MayBeToken(arg string) bool {
 	if len(arg) >= MinTokenLength {

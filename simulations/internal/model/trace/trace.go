@@ -1,6 +1,9 @@
-// Package trace defines the record of a run as data: a Trace is a list of Events. The judge records
+// Package trace defines the record of a run as data: a Trace is a list of Events. The oracle records
 // it; drawing and picture render it. encoding/json writes it, with times in nanoseconds, and reads it
 // back.
+//
+// meaning.go says what a reply means to a lock, such as "acquired" instead of "0", if that is certain. token.go recognizes
+// owner tokens, so that runs with different ones can be compared.
 package trace
 
 import (

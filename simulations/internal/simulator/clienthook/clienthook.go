@@ -1,6 +1,7 @@
 // Package clienthook lets one function handle every command between a go-redis client and Redis, so
-// that it can delay, lose or repeat commands. Packages world and contract inject their faults with it.
-// Start with Hook.
+// that it can delay, lose or repeat commands. Package faultsim and the checks inject their faults with it.
+// Start with Hook. With a Tracker, a simulated network error also breaks the connection of a redis.Tx or a
+// redis.Conn, as a real one does: every later command on it fails without being sent, and its WATCH ends.
 package clienthook
 
 import (

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/simulator/bubble"
-	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // bufferedConn is a client's connection. Like a real one it has a receive buffer: on a plain pipe, a
@@ -120,7 +120,7 @@ func (c *bufferedConn) send(data []byte) (int, error) {
 	}
 	n, err := p.Conn.Write(data)
 	if command := subscriptionIn(data); command != nil && err == nil {
-		c.subscriptions.add(world.Subscription{Command: command})
+		c.subscriptions.add(faultsim.Subscription{Command: command})
 		c.subscribed.Store(true)
 	}
 	return n, err
@@ -131,7 +131,7 @@ func (c *bufferedConn) Close() error {
 	p := c.current()
 	c.client.Closed(c.origin)
 	if c.subscribed.Swap(false) {
-		c.subscriptions.add(world.Subscription{})
+		c.subscriptions.add(faultsim.Subscription{})
 	}
 	return p.Conn.Close()
 }

@@ -2,7 +2,7 @@
 // It does not depend on what runs against it. Start with run.go, which runs a world or a test against new
 // servers; this file has the server and its faults. A command arrives through conn.go, is recorded by
 // command_log.go and, if it is a script, can be answered by script_cache.go. keys.go reads the data, and
-// ttl.go corrects TTLs that are very long or already over.
+// ttl.go corrects TTLs that are very long or already over. lacks.go recognizes what only a real Redis can do.
 package embedded
 
 import (

@@ -9,6 +9,8 @@ import (
 	"redislocklab/simulations/internal/support/i18n"
 )
 
+// A run in which a lock uses a missing feature says nothing about the lock. Print a feature's name with i18n.Lookup.
+
 // lackInCommand returns the command with the option that the embedded Redis lacks, or only imitates; "": there is none. The
 // name of the command is in upper case.
 func lackInCommand(command string, args []string) string {
@@ -75,7 +77,7 @@ func lackInScript(text string) string {
 
 var observer atomic.Pointer[func(feature string)]
 
-// ObserveLacks makes Report call f. It is for a process that judges one lock, and must know of a missing feature even if the
+// ObserveLacks makes reportLack call f. It is for a process that judges one lock, and must know of a missing feature even if the
 // lock ends the process because of it.
 func ObserveLacks(f func(feature string)) { observer.Store(&f) }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/simulator/bubble"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/locks"
@@ -113,5 +114,5 @@ func (c clock) Scaled(d time.Duration) time.Duration {
 func (clock) After(now, d time.Duration) time.Duration { return now + d }
 func (clock) Slack() time.Duration                     { return 0 }
 func (clock) Rest() time.Duration                      { return time.Hour }
-func (clock) Still(func() world.Activity)              { synctest.Wait() }
+func (clock) Still(func() faultsim.Activity)           { synctest.Wait() }
 func (clock) Touch()                                   {}

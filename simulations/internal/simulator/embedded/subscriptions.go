@@ -13,7 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // Subscriptions do not pass through the hooks of go-redis, and a script does not show what it publishes. So this file
@@ -22,12 +22,12 @@ import (
 // subscriptionLog has the subscriptions of one client.
 type subscriptionLog struct {
 	mu   sync.Mutex
-	sent []world.Subscription
+	sent []faultsim.Subscription
 
 	delay atomic.Int64 // see DelaySubscriptions
 }
 
-func (l *subscriptionLog) add(s world.Subscription) {
+func (l *subscriptionLog) add(s faultsim.Subscription) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	s.At = time.Now()
@@ -35,7 +35,7 @@ func (l *subscriptionLog) add(s world.Subscription) {
 }
 
 // Subscriptions returns the subscriptions that a client of Connect has sent or ended, in order.
-func (s *Server) Subscriptions(client redis.UniversalClient) []world.Subscription {
+func (s *Server) Subscriptions(client redis.UniversalClient) []faultsim.Subscription {
 	log, _ := s.subscriptions.Load(client)
 	l := log.(*subscriptionLog)
 	l.mu.Lock()
@@ -113,7 +113,7 @@ func (c *bufferedConn) holdBack(data []byte) bool {
 		time.AfterFunc(delay, c.sendHeld)
 	}
 	if command != nil {
-		c.subscriptions.add(world.Subscription{Command: command, Delayed: true})
+		c.subscriptions.add(faultsim.Subscription{Command: command, Delayed: true})
 	}
 	c.held.requests = append(c.held.requests, slices.Clone(data))
 	return true

@@ -19,9 +19,9 @@
 //     Judge.State. Otherwise, the explorer merges states that are different.
 //  4. Add a lock that breaks the promise to one of the lists that explorer/lock_variants_test.go combines, or to
 //     explorer/mutants_list_test.go.
-//  5. Say which locks make the promise in simulations/docs/races.md, in both languages, and add it to userlock/consequence.go and
-//     userlock/diagnosis.go. To test it in exercise 5, add it to everyPromise in workshop/list.go.
-//  6. Run make docs, and the tests of explorer, lab and userlock.
+//  5. Say which locks make the promise in simulations/docs/races.md, in both languages, and add it to conclusion/consequence.go and
+//     conclusion/diagnosis.go. To test it in exercise 5, add it to everyPromise in workshop/list.go.
+//  6. Run make docs, and the tests of explorer, lab and the judge.
 package oracle
 
 import (

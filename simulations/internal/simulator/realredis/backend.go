@@ -13,8 +13,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -112,7 +112,7 @@ func (b *backend) Carry(cmds []redis.Cmder, send func() error) error {
 	if b.needsText(cmd) {
 		return noScript{}
 	}
-	if !sim.WaitsForData(cmd.Name()) { // an interrupt must not wait for it
+	if !faultsim.WaitsForData(cmd.Name()) { // an interrupt must not wait for it
 		b.inFlight.RLock()
 		defer b.inFlight.RUnlock()
 		if !strings.HasPrefix(cmd.Name(), "wait") { // these wait for replicas or for the disk

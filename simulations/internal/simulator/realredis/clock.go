@@ -4,6 +4,7 @@ import (
 	"sync"
 	"time"
 
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/world"
 )
@@ -61,7 +62,7 @@ func (r *realTime) Touch() {
 }
 
 // Still blocks until no process runs, and either one can be scheduled or nothing has happened for a while.
-func (r *realTime) Still(now func() world.Activity) {
+func (r *realTime) Still(now func() faultsim.Activity) {
 	for ; ; time.Sleep(time.Millisecond / 4) {
 		a := now()
 		limit := idleAfter

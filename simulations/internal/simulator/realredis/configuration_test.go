@@ -74,7 +74,7 @@ func TestDocumentedFailoverSettings(t *testing.T) {
 	const downAfter, nodeTimeout = "down-after-milliseconds", "cluster-node-timeout"
 	ctx, plain := t.Context(), realredis.Start(t)
 	defaultOf := func(setting string) string { return documented(t, setting+"` \\| (\\d+) ms") }
-	lowered := documented(t, `(?:our test servers|我们的测试服务器)\D+(\d+) ms`)
+	lowered := documented(t, `(?:test servers|测试服务器)\D+(\d+) ms`)
 
 	sentinel := autoClose(t, redis.NewSentinelClient(&redis.Options{Addr: realredis.StartSentinel(t).Sentinels[0].Addr()}))
 	require.NoError(t, sentinel.Monitor(ctx, "plain", "127.0.0.1", strconv.Itoa(plain.Port), "2").Err())

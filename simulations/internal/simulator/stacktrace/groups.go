@@ -18,7 +18,7 @@ func PassedToGroup(g Goroutine) (Frame, bool) {
 		return Frame{}, false
 	}
 	for _, f := range slices.Backward(g.Frames) {
-		isGuard := within(f, "reflect.", labFolder+"/foreign/standin.") // see standin.Guard
+		isGuard := within(f, "reflect.", guardPackage) // see intercept.Guard
 		if !IsGroup(f) && !isGuard {
 			return f, true
 		}

@@ -9,7 +9,7 @@ import (
 
 func TestPassedToGroup(t *testing.T) {
 	const (
-		guard    = " reflect.Value.Call " + labFolder + "/foreign/standin.Guard[...].func1 "
+		guard    = " reflect.Value.Call " + guardPackage + "Guard[...].func1 "
 		errgroup = "golang.org/x/sync@v0.22.0/errgroup/errgroup.go"
 	)
 	creators := map[Frame]bool{
@@ -24,7 +24,7 @@ func TestPassedToGroup(t *testing.T) {
 		"a function literal": "time.Sleep lock.renew *lock.TryLock.func1 GO",
 		"a guarded function": "*lock.renew" + guard + "GO",
 		"a guarded group":    "*lock.renew GO" + guard,
-		"a call by the lab":  "lock.Unlock *" + labFolder + "/contract.inParallel.func1 GO",
+		"a call by the lab":  "lock.Unlock *" + labFolder + "/internal/check/contract.inParallel.func1 GO",
 		"not begun":          "GO",
 	} {
 		for creator, isGroup := range creators {

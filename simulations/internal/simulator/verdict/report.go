@@ -25,8 +25,8 @@ import (
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/bubble"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/simulator/world"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/printable"
@@ -100,7 +100,7 @@ func withSources(run trace.Trace) trace.Trace {
 			run[i].Source = bubble.LockLine(e.Callers[:])
 		}
 	}
-	sim.NameScripts(run)
+	faultsim.NameScripts(run)
 	return run
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -18,7 +18,7 @@ type Actor struct {
 	Name string
 
 	world   *World
-	process *sim.Process
+	process *faultsim.Process
 	lock    locks.Locker
 	ctx     context.Context // ends when the process does
 	holder  oracle.Holder   // what the judge knows of the process
@@ -51,7 +51,7 @@ func newActor(w *World, subject locks.Subject) *Actor {
 func (a *Actor) TryLock(ttl time.Duration) {
 	ttl = a.world.clock.argument(ttl)
 	takesOver := a.mustTakeOver()
-	a.process.StartCall("TryLock", func(t *sim.RunToken) { _ = a.tryLock(t, ttl) })
+	a.process.StartCall("TryLock", func(t *faultsim.RunToken) { _ = a.tryLock(t, ttl) })
 	if takesOver {
 		a.awaitTakeover()
 	}
@@ -61,20 +61,20 @@ func (a *Actor) TryLock(ttl time.Duration) {
 // Lock waits for the lock, for at most timeLimit.
 func (a *Actor) Lock(ttl, timeLimit time.Duration) {
 	ttl, timeLimit = a.world.clock.argument(ttl), a.world.clock.Scaled(timeLimit)
-	a.process.StartCall("Lock", func(t *sim.RunToken) { _ = a.waitLock(t, ttl, timeLimit) })
+	a.process.StartCall("Lock", func(t *faultsim.RunToken) { _ = a.waitLock(t, ttl, timeLimit) })
 	a.world.leaseAwaited = false
 }
 
 // Unlock leaves the critical section and releases the lock.
 func (a *Actor) Unlock() {
-	a.process.StartCall("Unlock", func(t *sim.RunToken) { _ = a.unlock(t, a.ctx) })
+	a.process.StartCall("Unlock", func(t *faultsim.RunToken) { _ = a.unlock(t, a.ctx) })
 }
 
 // Use acquires the lock with TryLock and releases it, and then does the same with Lock if there is one. This
 // is one call, so a fault can be injected at any of its commands.
 func (a *Actor) Use(ttl time.Duration) {
 	ttl = a.world.clock.argument(ttl)
-	a.process.StartCall("Use", func(t *sim.RunToken) {
+	a.process.StartCall("Use", func(t *faultsim.RunToken) {
 		_ = a.tryLock(t, ttl)
 		if a.holder.Inside || a.holder.Knows { // its lock may report a loss together with the success
 			_ = a.unlock(t, a.ctx)

@@ -9,8 +9,8 @@ import (
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/bubble"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
@@ -18,7 +18,7 @@ import (
 
 // The calls of a lock. Each reports to the judge what the lock returned.
 
-func (a *Actor) tryLock(t *sim.RunToken, ttl time.Duration) error {
+func (a *Actor) tryLock(t *faultsim.RunToken, ttl time.Duration) error {
 	a.holder.TTL = a.world.clock.leaseOf(ttl)
 	a.attemptBegan = a.world.now()
 	a.world.judge.BeginAcquire(&a.holder)
@@ -42,7 +42,7 @@ func (a *Actor) tryLock(t *sim.RunToken, ttl time.Duration) error {
 // errLockReturned is the cause with which the context of a call of Lock ends, as soon as the call has returned.
 var errLockReturned = errors.New("Lock has returned")
 
-func (a *Actor) waitLock(t *sim.RunToken, ttl, timeLimit time.Duration) error {
+func (a *Actor) waitLock(t *faultsim.RunToken, ttl, timeLimit time.Duration) error {
 	timeLimit += time.Microsecond // so that it never ends together with a pause of the lock: select would choose at random
 	call, end := context.WithCancelCause(a.ctx)
 	ctx, cancel := context.WithTimeout(call, timeLimit)
@@ -88,7 +88,7 @@ func (a *Actor) excuseDelay(since time.Duration, err error) {
 	}
 }
 
-func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
+func (a *Actor) unlock(t *faultsim.RunToken, ctx context.Context) error {
 	a.holder.Inside, a.process.Unanswered = false, false
 	var err error
 	sent := a.runLock(t, "Unlock", func() string {
@@ -118,7 +118,7 @@ func (a *Actor) unlock(t *sim.RunToken, ctx context.Context) error {
 
 // runLock calls a method of the lock, without the run token. It reports whether the process has sent a command
 // meanwhile.
-func (a *Actor) runLock(t *sim.RunToken, method string, call func() (result string)) (sent bool) {
+func (a *Actor) runLock(t *faultsim.RunToken, method string, call func() (result string)) (sent bool) {
 	before := a.process.StepsTaken()
 	t.Release()
 	a.logCall(method, call)
@@ -178,7 +178,7 @@ func causeOfLoss(held context.Context) string {
 }
 
 // write changes the protected resource, if the process is in the critical section.
-func (a *Actor) write(t *sim.RunToken) {
+func (a *Actor) write(t *faultsim.RunToken) {
 	if a.holder.Inside {
 		t.YieldStep(Write, "")
 		a.process.AddToHistory(a.world.now(), "", "write") // the process acts differently before and after it
@@ -196,7 +196,7 @@ func (a *Actor) recordError(call string, err error) {
 	switch {
 	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
 		text = trace.GaveUp
-	case errors.Is(err, sim.ErrNoReply):
+	case errors.Is(err, faultsim.ErrNoReply):
 		text = trace.NoReply
 	}
 	a.process.Record(trace.Event{Kind: trace.Failed, Call: call, Error: text})

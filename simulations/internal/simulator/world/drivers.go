@@ -7,14 +7,14 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 )
 
 // driver decides which process runs next: a Scenario, or the caller of Steps.
 type driver interface {
 	oracle.Driver
-	sim.Driver
+	faultsim.Driver
 }
 
 func (w *World) setDriver(d driver) { w.runtime.Driver, w.judge.Driver = d, d }
@@ -22,9 +22,9 @@ func (w *World) setDriver(d driver) { w.runtime.Driver, w.judge.Driver = d, d }
 // baseDriver has the decisions that both drivers share.
 type baseDriver struct{ world *World }
 
-func (d baseDriver) Waits(p *sim.Process) bool { return d.world.actorOf(p).holder.Waits }
+func (d baseDriver) Waits(p *faultsim.Process) bool { return d.world.actorOf(p).holder.Waits }
 
-func (d baseDriver) ReplyDelay(p *sim.Process, sent time.Duration) time.Duration {
+func (d baseDriver) ReplyDelay(p *faultsim.Process, sent time.Duration) time.Duration {
 	return d.world.actorOf(p).loopDelay(sent)
 }
 
@@ -39,14 +39,14 @@ func (d baseDriver) AttemptBegan(h *oracle.Holder) time.Duration {
 // scenarioDriver resumes every process that can run, until the scenario makes its next call.
 type scenarioDriver struct{ baseDriver }
 
-func (scenarioDriver) AutoResume(*sim.Step) bool     { return true }
-func (scenarioDriver) Hesitates(*oracle.Holder) bool { return false }
-func (scenarioDriver) Excuses(*oracle.Holder) bool   { return false }
+func (scenarioDriver) AutoResume(*faultsim.Step) bool { return true }
+func (scenarioDriver) Hesitates(*oracle.Holder) bool  { return false }
+func (scenarioDriver) Excuses(*oracle.Holder) bool    { return false }
 
 // ReplyTimeout is the client's, unless the scenario has called FailFast or FailLate. If the client would wait forever, the
 // connection breaks after the default timeout.
 func (d scenarioDriver) ReplyTimeout(cmd redis.Cmder) time.Duration {
-	return d.world.clock.Scaled(cmp.Or(d.world.failsAfter, sim.ReadTimeoutOf(cmd), sim.DefaultReadTimeout))
+	return d.world.clock.Scaled(cmp.Or(d.world.failsAfter, faultsim.ReadTimeoutOf(cmd), faultsim.DefaultReadTimeout))
 }
 
 // stepsDriver leaves the decisions to the caller of Steps.
@@ -56,7 +56,7 @@ type stepsDriver struct {
 }
 
 // AutoResume leaves commands and writes to Take, unless the client gives one up.
-func (d stepsDriver) AutoResume(step *sim.Step) bool {
+func (d stepsDriver) AutoResume(step *faultsim.Step) bool {
 	if deadline := d.world.deadline(step); deadline > 0 && d.world.now() >= deadline {
 		step.TimedOut = true
 	}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -69,7 +69,7 @@ func (w *World) MustRest(a *Actor) {
 	w.Advance(time.Second)
 	before := len(w.Trace())
 	w.Advance(TTL)
-	if sim.SendsForLock(w.Trace()[before:], w.lockName, w.labelToken(w.lockKey)) { // a trace takes a hashed key for a token
+	if faultsim.SendsForLock(w.Trace()[before:], w.lockName, w.labelToken(w.lockKey)) { // a trace takes a hashed key for a token
 		w.judge.StillSends(&a.holder)
 	}
 }

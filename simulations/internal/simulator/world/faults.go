@@ -4,14 +4,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/model/faults"
-	"redislocklab/simulations/internal/simulator/sim"
 )
-
-// Fault happens to a process at one of its commands.
-type Fault = sim.Fault
-
-// NoFault lets a command run undisturbed.
-const NoFault = Fault(faults.None)
 
 // PauseSomewhere pauses the whole process at one command of its next call, as a garbage collection does.
 // Like CrashSomewhere, LoseReplySomewhere and ResendSomewhere, it makes Play run the scenario again for

@@ -5,15 +5,15 @@ import (
 
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // observer tells the judge what the runtime reports, and what that means for the holder of a lock.
 type observer struct{ *World }
 
-func (w *World) actorOf(p *sim.Process) *Actor { return w.actors[p.Index] }
+func (w *World) actorOf(p *faultsim.Process) *Actor { return w.actors[p.Index] }
 
-func (o observer) Record(p *sim.Process, e trace.Event) {
+func (o observer) Record(p *faultsim.Process, e trace.Event) {
 	a := o.actorOf(p)
 	h := &a.holder
 	switch e.Kind {
@@ -46,16 +46,16 @@ func (o observer) excuse(a *Actor, excuses faults.Excuses) {
 	}
 }
 
-func (o observer) RecordEarlier(at time.Duration, p *sim.Process, e trace.Event) {
+func (o observer) RecordEarlier(at time.Duration, p *faultsim.Process, e trace.Event) {
 	o.judge.RecordSubscription(at, &o.actorOf(p).holder, e)
 }
 
-func (o observer) Departs(p *sim.Process, step *sim.Step) {
+func (o observer) Departs(p *faultsim.Process, step *faultsim.Step) {
 	a, now := o.actorOf(p), o.now()
 	if a.holder.Waits && step.FollowsWait {
 		a.attemptBegan = step.Since
 	}
-	if !step.TimedOut && now-step.Since > sim.DefaultReadTimeout { // see deadline
+	if !step.TimedOut && now-step.Since > faultsim.DefaultReadTimeout { // see deadline
 		a.pausedUntil = now
 		o.judge.ShowPause(&a.holder, step.Since)
 	}
@@ -68,13 +68,13 @@ func (o observer) Departs(p *sim.Process, step *sim.Step) {
 	}
 }
 
-func (o observer) Sends(p *sim.Process, e trace.Event) func() {
+func (o observer) Sends(p *faultsim.Process, e trace.Event) func() {
 	a := o.actorOf(p)
 	a.checkLeaseAtCall()
 	return o.judge.Sends(&a.holder, e)
 }
 
-func (o observer) Executed(p *sim.Process, e trace.Event) {
+func (o observer) Executed(p *faultsim.Process, e trace.Event) {
 	h := &o.actorOf(p).holder
 	if p.InCall() { // a renewal after the last call gives the process no chance to release the lock
 		h.LostOne = false
@@ -82,19 +82,19 @@ func (o observer) Executed(p *sim.Process, e trace.Event) {
 	o.judge.Executed(h, e)
 }
 
-func (o observer) ExecutedLate(p *sim.Process, e trace.Event) {
+func (o observer) ExecutedLate(p *faultsim.Process, e trace.Event) {
 	if o.judge.ExecutedLate(&o.actorOf(p).holder, e) {
 		p.AddToHistory(o.now(), e.Node, "late effect") // the process does not see it, but the judge remembers it
 	}
 }
 
-func (o observer) AwaitsReply(p *sim.Process) func() {
+func (o observer) AwaitsReply(p *faultsim.Process) func() {
 	h := &o.actorOf(p).holder
 	gaveBack := h.GaveBack
 	return func() { h.GaveBack = gaveBack } // the lock learns what this command did
 }
 
-func (o observer) CrashesAtStep(p *sim.Process, fault faults.ID) {
+func (o observer) CrashesAtStep(p *faultsim.Process, fault faults.ID) {
 	h := &o.actorOf(p).holder
 	mayBeWoken := h.Waits && p.StepsTaken() > 1                     // not before its first command
 	wastesWakeUp := fault == faults.Crash || o.judge.Owner() == nil // it crashes without having acquired the lock
@@ -103,7 +103,7 @@ func (o observer) CrashesAtStep(p *sim.Process, fault faults.ID) {
 	}
 }
 
-func (o observer) Ended(p *sim.Process) {
+func (o observer) Ended(p *faultsim.Process) {
 	h := &o.actorOf(p).holder
 	h.Dead, h.Died = true, o.now()
 	h.Inside, h.Waits = false, false

@@ -10,7 +10,7 @@ import (
 // A race relies on premises about time, such as that B acquires the lock while A is paused. The simulated clock
 // guarantees them. In real time they are checked here, because a run that misses one would hold for any lock.
 
-// realClock is a Clock that does not wait for the processes.
+// realClock is a clock that does not wait for the processes.
 type realClock interface {
 	// MissPremise reports that the run has not tested the lock, and why.
 	MissPremise(reason string)

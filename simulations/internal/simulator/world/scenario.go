@@ -5,7 +5,6 @@ import (
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -20,7 +19,6 @@ type Scenario struct {
 	Renews     bool             // only for locks that renew the lease, and report its loss
 	Nodes      int              // the minimum number of servers that the lock must use
 	OwnServers bool             // it stops or changes the servers, so no one else may use them
-	OneProcess bool             // A and B are goroutines of one process, and share the variables of the lock's package
 	Story      func(w *World)
 }
 
@@ -38,9 +36,6 @@ func (w *World) RunScenario(s Scenario, nth int) (offered, struck bool) {
 	lacksWait, lacksRenewal := s.Waits && !waits, s.Renews && !renews
 	if lacksWait || lacksRenewal || s.Nodes > len(w.Redis) {
 		return false, false
-	}
-	if s.OneProcess {
-		sim.Pair(w.A.process, w.B.process)
 	}
 	w.runtime.FaultStep = nth
 	s.play(w)

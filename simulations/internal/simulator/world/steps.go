@@ -7,8 +7,8 @@ import (
 
 	"redislocklab/simulations/internal/model/faults"
 	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/locks"
 )
 
@@ -20,7 +20,7 @@ func (w *World) ByStep(program func(*Process)) *Steps {
 	s := &Steps{w}
 	w.setDriver(stepsDriver{baseDriver{w}, s})
 	for _, a := range w.actors {
-		a.process.StartProgram(func(t *sim.RunToken) { program(&Process{actor: a, token: t}) })
+		a.process.StartProgram(func(t *faultsim.RunToken) { program(&Process{actor: a, token: t}) })
 	}
 	return s
 }
@@ -28,8 +28,8 @@ func (w *World) ByStep(program func(*Process)) *Steps {
 // Take resumes a process at the nth of its steps (ProcessView.Steps), from 0, with a fault at this step. If the
 // process has not begun, this starts its program as well. If it is paused, it only resumes. taken is false if
 // there is no such step, as for a lock that sends nothing.
-func (s *Steps) Take(actor, nth int, fault Fault) (taken bool) {
-	return s.actors[actor].process.Take(nth, faults.ID(fault))
+func (s *Steps) Take(actor, nth int, fault faults.ID) (taken bool) {
+	return s.actors[actor].process.Take(nth, fault)
 }
 
 // DeliverLate has Redis execute the nth of the requests that their clients have given up (View.LateRequests), from 0.
@@ -92,7 +92,7 @@ func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 	s.Advance(lease + time.Second)
 	s.judge.NotReleased()
 	for _, a := range s.actors {
-		left := slices.DeleteFunc(a.process.SchedulableSteps(), func(step *sim.Step) bool { return !step.MayBeForLock(s.lockName, s.lockKey) })
+		left := slices.DeleteFunc(a.process.SchedulableSteps(), func(step *faultsim.Step) bool { return !step.MayBeForLock(s.lockName, s.lockKey) })
 		if !a.holder.Dead && len(left) > 0 {
 			a.process.Record(trace.Event{Kind: trace.StillSends, Command: s.runtime.TraceCommandHead(left[0].Point, left[0].FirstArg)})
 			s.judge.StillSends(&a.holder)
@@ -115,7 +115,7 @@ func (s *Steps) sendRemaining(lease time.Duration) (sent bool) {
 	for end := s.now() + lease; s.now() < end && s.Broken() == nil; {
 		s.Sleep(end)
 		for i, a := range s.actors {
-			for n := 0; n < most && !a.holder.Dead && s.Take(i, 0, NoFault); n++ {
+			for n := 0; n < most && !a.holder.Dead && s.Take(i, 0, faults.None); n++ {
 				sent = true
 			}
 		}
@@ -139,7 +139,7 @@ func (s *Steps) Excuses(h *oracle.Holder) bool { return h.Stopped }
 // deadline is when the client gives up a command that the caller of Steps delays; 0: never. In the critical section
 // a process works, so a command of its watchdog is delayed by the network. Otherwise the process itself waits for
 // the command. It counts as paused then, for any time, and has not sent the command.
-func (w *World) deadline(s *sim.Step) time.Duration {
+func (w *World) deadline(s *faultsim.Step) time.Duration {
 	a := w.actorOf(s.Process)
 	if s.ReadTimeout == 0 || !a.holder.Inside || a.holder.Stopped {
 		return 0
@@ -161,7 +161,7 @@ func (w *World) nextDeadline() (next time.Duration) {
 type Process struct {
 	NoWaiting bool // it treats its lock as one without Lock(ctx, ttl)
 	actor     *Actor
-	token     *sim.RunToken
+	token     *faultsim.RunToken
 }
 
 // Waits reports whether it acquires the lock with Lock(ctx, ttl).

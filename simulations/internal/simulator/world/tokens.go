@@ -13,7 +13,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/model/trace"
-	"redislocklab/simulations/internal/simulator/sim"
+	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
 // sentToken is the token of a lock. It belongs to the process that sent it first.
@@ -26,13 +26,13 @@ type sentToken struct {
 // labels shows each token in the trace as the name of its owner.
 type labels struct{ world *World }
 
-func (l labels) Register(p *sim.Process, cmd redis.Cmder) {
+func (l labels) Register(p *faultsim.Process, cmd redis.Cmder) {
 	l.world.registerTokens(l.world.actorOf(p), cmd)
 }
 
 func (labels) SortKey(cmd redis.Cmder) string {
 	if args := cmd.Args(); len(args) > 1 {
-		return sim.ArgText(args[1])
+		return faultsim.ArgText(args[1])
 	}
 	return ""
 }
@@ -50,7 +50,7 @@ func (l labels) Reply(_ redis.Cmder, value string) string {
 // it, usually the key, are none.
 func (w *World) registerTokens(a *Actor, cmd redis.Cmder) {
 	for i, arg := range cmd.Args() {
-		value := sim.ArgText(arg)
+		value := faultsim.ArgText(arg)
 		if at := strings.LastIndexByte(value, ':') + 1; strings.Contains(value[:at], w.lockName) && isRandom(value[at:]) {
 			value = value[at:] // of a key such as "latch:{order}:4KH2"
 		}

@@ -1,5 +1,5 @@
 // Package world runs processes that use the same lock, and tells the judge what they do. A World has processes (Actor),
-// one or several Redis servers (Node), a clock, and a judge. Package internal/sim schedules the processes and injects
+// one or several Redis servers (Node), a clock, and a judge. Package faultsim schedules the processes and injects
 // the faults.
 //
 // A driver decides which process runs next. By default it is a Scenario, which describes one race from top
@@ -16,8 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/oracle"
-	"redislocklab/simulations/internal/simulator/sim"
 	"redislocklab/simulations/locks"
 )
 
@@ -28,7 +28,7 @@ type World struct {
 	Counts  bool    // see locks.Subject
 
 	t        *testing.T
-	runtime  *sim.Runtime
+	runtime  *faultsim.Runtime
 	clock    leaseClock
 	judge    *oracle.Judge
 	lockName string
@@ -53,18 +53,9 @@ type World struct {
 	tokens      map[string]sentToken // by value
 }
 
-// Clock is the time of a world.
-type Clock = sim.Clock
-
-// Activity is what goes on in a world.
-type Activity = sim.Activity
-
-// Subscription is a command of a client that changes its subscriptions.
-type Subscription = sim.Subscription
-
 // New returns a world with so many processes that use the lock of that name, each with a holder of its own.
 // The run ends when one of the promises in about is broken. Close the world.
-func New(t *testing.T, clock Clock, servers []Redis, subject locks.Subject, name string, actors int, about ...oracle.Invariant) *World {
+func New(t *testing.T, clock faultsim.Clock, servers []Redis, subject locks.Subject, name string, actors int, about ...oracle.Invariant) *World {
 	start := time.Now()
 	w := &World{
 		Counts:   subject.Counts,
@@ -78,12 +69,12 @@ func New(t *testing.T, clock Clock, servers []Redis, subject locks.Subject, name
 	}
 	w.realClock, _ = clock.(realClock)
 	var watched []oracle.Redis
-	var connected []sim.Redis
+	var connected []faultsim.Redis
 	for i, s := range servers {
-		w.Redis = append(w.Redis, &Node{Redis: s, world: w, index: i, name: sim.ServerName(i, len(servers))})
+		w.Redis = append(w.Redis, &Node{Redis: s, world: w, index: i, name: faultsim.ServerName(i, len(servers))})
 		watched, connected = append(watched, s), append(connected, s)
 	}
-	w.runtime = sim.New(sim.Config{Clock: w.clock, Start: start, Observer: observer{w}, Labels: labels{w}, KeepHistory: true}, connected...)
+	w.runtime = faultsim.New(faultsim.Config{Clock: w.clock, Start: start, Observer: observer{w}, Labels: labels{w}, KeepHistory: true}, connected...)
 	w.judge = oracle.New(w.lockKey, start, clock.Slack(), watched, about)
 	if subject.Admission != nil {
 		p := &prober{world: w, subject: subject}
@@ -102,7 +93,7 @@ func New(t *testing.T, clock Clock, servers []Redis, subject locks.Subject, name
 }
 
 // MostActors is how many processes a world can have.
-const MostActors int = sim.MaxProcesses
+const MostActors int = faultsim.MaxProcesses
 
 // now is the time since the run began.
 func (w *World) now() time.Duration { return time.Since(w.start) }
@@ -126,12 +117,12 @@ func (w *World) Close() {
 // leaseClock is the clock of a run whose lock has a lease of its own, such as a constant. It stretches all times, so that
 // what a race calls one TTL is one lease. Only the TTL that is passed to the lock stays as it is.
 type leaseClock struct {
-	Clock
+	faultsim.Clock
 	leaseOf func(ttl time.Duration) time.Duration
 	stretch float64
 }
 
-func newLeaseClock(clock Clock, subject locks.Subject) leaseClock {
+func newLeaseClock(clock faultsim.Clock, subject locks.Subject) leaseClock {
 	ttl := clock.Scaled(TTL)
 	return leaseClock{clock, subject.LeaseOf, float64(subject.LeaseOf(ttl)) / float64(ttl)}
 }

@@ -1,5 +1,7 @@
 // Package printable makes text from a lock or a program fit for a terminal: it shortens the text, and shows control
-// characters as text. Package userlock applies it to every result, and package drawing to every timeline.
+// characters as text. The judge applies it to every result, and package drawing to every timeline.
+//
+// To keep inline code and paths on one line, call Protect before wrapping a paragraph, and Restore afterwards.
 package printable
 
 import (

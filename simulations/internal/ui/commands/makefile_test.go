@@ -148,11 +148,11 @@ func TestVariablesOfTargetsThatRunOtherPrograms(t *testing.T) {
 // CI's parts divide the packages of check-tests, including one that no list names. test-redis runs realredis.
 func TestEveryPackageIsInOnePart(t *testing.T) {
 	const prefix = "redislocklab/simulations/"
-	const packages = "PACKAGES := $(addprefix " + prefix + ",beyond internal/judge/standin internal/cli/lab new internal/simulator/realredis internal/judge/userlock)\n"
+	const packages = "PACKAGES := $(addprefix " + prefix + ",beyond internal/judge/intercept internal/cli/lab new internal/simulator/realredis internal/judge/userlock)\n"
 	for goal, want := range map[string][]string{
-		"check-tests":           {"beyond", "internal/judge/standin", "internal/cli/lab", "new", "internal/judge/userlock"},
+		"check-tests":           {"beyond", "internal/judge/intercept", "internal/cli/lab", "new", "internal/judge/userlock"},
 		"check-course-tests":    {"internal/cli/lab"},
-		"check-judge-tests":     {"internal/judge/standin", "internal/judge/userlock"},
+		"check-judge-tests":     {"internal/judge/intercept", "internal/judge/userlock"},
 		"check-simulator-tests": {"beyond", "new"},
 	} {
 		var tested []string

@@ -16,11 +16,8 @@ type Colours bool
 
 // ForFile returns the colours for out: none unless it is a terminal that accepts escape codes, and none with NO_COLOR.
 func ForFile(out *os.File) Colours {
-	return Colours(IsTerminal(out) && terminal.AcceptsEscapeCodes() && os.Getenv("NO_COLOR") == "")
+	return Colours(terminal.IsTerminal(out) && terminal.AcceptsEscapeCodes() && os.Getenv("NO_COLOR") == "")
 }
-
-// IsTerminal reports whether file is a terminal or a Windows console.
-func IsTerminal(file *os.File) bool { return terminal.IsTerminal(file) }
 
 const (
 	bold  = "1"

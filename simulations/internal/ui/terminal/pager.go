@@ -1,5 +1,5 @@
-// Package terminal shows long output one screen at a time. Begin with Pager; size_*.go find the size of the
-// terminal on each operating system.
+// Package terminal knows the user's terminal. Pager shows long output one screen at a time, size_*.go find the size of
+// the screen, and console.go finds out whether a file is a terminal that accepts escape codes.
 package terminal
 
 import (

@@ -1,0 +1,113 @@
+package examine
+
+import (
+	"errors"
+	"time"
+
+	"redislocklab/simulations/internal/check/races"
+	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/model/cause"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/simulator/world"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
+	"redislocklab/simulations/internal/ui/markdown"
+)
+
+// The name of a race that runs in real time ends with one of these.
+const (
+	OnServer   = " on your server" // a lock in Go, on the server of REDIS_URL
+	InRealTime = " in real time"   // a program
+)
+
+// longestForSomeRaces is the longest lease with which any race runs in real time.
+const longestForSomeRaces = 30 * time.Second
+
+// whyLeaseIsTooLong returns "" if the lease is at most longest.
+func (s *session) whyLeaseIsTooLong(longest time.Duration) string {
+	lease := s.subject.LeaseOf(findings.LeaseOfTest)
+	if lease <= longest {
+		return ""
+	}
+	return i18n.Sprintf("a lease of %s is too long for races in real time; set it to the TTL of the call, or to %s at most",
+		trace.Seconds(lease), longest)
+}
+
+// serverStep runs a race in real time. place is OnServer or InRealTime.
+func (s *session) serverStep(server realredis.Redis, race races.Race, place string) step {
+	subject, traits := s.kind.inRealTime(), s.traits
+	traits.RealTime = true
+	scenario := race.For(traits)
+	story := scenario.Story
+	scenario.Story = func(w *world.World) {
+		w.Check(oracle.OwnerOnly) // as in raceStep
+		story(w)
+	}
+	play := func() verdict.Report {
+		report, err := realredis.Play(s.t, scenario, subject, max(race.Lease(), traits.ShortestTTL), server)
+		if errors.Is(err, realredis.ErrSlow) && s.floods(report) {
+			reason := i18n.Text("the lock floods the server with commands, so the race cannot keep to its timing")
+			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.Floods, Reason: reason}
+		}
+		if err != nil {
+			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.ServerFailed, Reason: err.Error()}
+		}
+		return report
+	}
+	return step{findings.Finding{Step: race.Name + place, Race: race.Name, OnServer: true}, func(f findings.Finding) findings.Finding {
+		f.Message = s.introduceReplay()
+		found := f.With(play())
+		if traits.Renews != nil && mayBeLateRenewal(found, race) {
+			found = f.With(play())
+		}
+		return found
+	}}
+}
+
+// introduceReplay says why a replayed race has a longer TTL, because a replay prints no advice. Otherwise, it returns "".
+func (s *session) introduceReplay() string {
+	if s.Race == "" || s.Race == races.ShortTTL.Name || !s.results.Choice.IsLonger() {
+		return ""
+	}
+	return drawing.Fill(markdown.Width-4, s.results.Choice.Sentence()) + "\n"
+}
+
+// floods reports whether the lock's own commands explain why a run fell behind.
+func (s *session) floods(run verdict.Report) bool {
+	const manyCommands = 100 // with fewer, an endless call is one that hangs
+	endless := findings.Finding{Run: &run}.Conflict().Conflict.Kind == trace.EndlessCall && run.Trace.Commands() > manyCommands
+	alwaysSpins := s.results.Choice.Flaw == findings.Spins && !s.results.Choice.IsLonger()
+	return endless || alwaysSpins
+}
+
+// mayBeLateRenewal reports whether a busy machine can explain a violation: there, a correct watchdog can be too late once.
+func mayBeLateRenewal(f findings.Finding, race races.Race) bool {
+	if f.Verdict != verdict.Broken || f.Run == nil {
+		return false
+	}
+	lost := f.HasEvent(trace.LeaseEnded) || f.HasEvent(trace.Told)
+	return lost && (race.Sequence || findings.Undisturbed(f.Run.Trace))
+}
+
+// notSimulated is in the place of the simulated race.
+func notSimulated(race races.Race) step {
+	return step{findings.Finding{Step: race.Name, Race: race.Name}, func(f findings.Finding) findings.Finding {
+		f.Verdict = verdict.NotOffered
+		if race.OwnServers {
+			f.Reason = i18n.Text("the race needs servers of its own, and the lock is judged on one in real time")
+		} else {
+			f.Cause, f.Reason = cause.RunsInRealTime, i18n.Text("the race runs in real time")
+		}
+		return f
+	}}
+}
+
+// notJudged is in the place of a race in real time.
+func notJudged(race races.Race, reason string) step {
+	return step{findings.Finding{Step: race.Name + InRealTime, Race: race.Name, OnServer: true}, func(f findings.Finding) findings.Finding {
+		return f.With(verdict.Report{Verdict: verdict.NotJudged, Reason: reason})
+	}}
+}

@@ -1,0 +1,126 @@
+package examine_test
+
+import (
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/check/races"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/model/cause"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/testlevel"
+)
+
+// The simulated read timeout scales to half of a constant lease, which would end the renewal in time and hide the bug. The
+// delay of a slow reply must also follow the lease that the program really gets.
+func TestRenewalOfAProgramHangsForAConstantLease(t *testing.T) {
+	testlevel.Long(t)
+	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+	hangs, slow, first := races.RenewalHangs.Name, races.SlowRenewal.Name, races.SlowAcquisition.Name
+	for name, test := range map[string]struct {
+		race, settings, bug string
+		want                verdict.Verdict
+	}{
+		"a timer":               {hangs, "LEASE=2s", "", verdict.Holds},
+		"a short timeout":       {hangs, "LEASE=2s READ_TIMEOUT=200ms", "waits for the reply", verdict.Holds},
+		"a long timeout":        {hangs, "LEASE=2s READ_TIMEOUT=3s", "waits for the reply", verdict.Broken},
+		"the client's defaults": {hangs, "LEASE=3s", "waits for the reply", verdict.Broken},
+
+		"a timer from the send":      {slow, "LEASE=2s ADVISED_MARGIN=1", "", verdict.Holds},
+		"a timer from the reply":     {slow, "LEASE=2s ADVISED_MARGIN=1", "counts from the reply", verdict.Broken},
+		"a timeout before the reply": {slow, "LEASE=2s READ_TIMEOUT=200ms", "", verdict.Holds},
+
+		"a first timer from the send":  {first, "LEASE=2s ADVISED_MARGIN=1", "", verdict.Holds},
+		"a first timer from the reply": {first, "LEASE=2s ADVISED_MARGIN=1", "starts its first timer at the reply", verdict.Broken},
+	} {
+		t.Run(name, func(t *testing.T) {
+			lock := renewingProgram(t, "OFFERS=lost "+test.settings, test.bug)
+			lock.Race = test.race
+			c := concludeLock(t, lock)
+			require.Contains(t, c.Lease, "whatever the TTL")
+			found, played := c.Race(lock.Race)
+			require.True(t, played, c.Last().Reason)
+			found.Run.Require(t, test.want, oracle.Told)
+		})
+	}
+}
+
+// A renewal that loads its script takes three round trips, so it could never succeed on the slow network.
+func TestSlowRenewalOfAProgramThatLoadsItsScript(t *testing.T) {
+	testlevel.Long(t)
+	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+	for _, interval := range []string{"300ms", "1s", "1400ms"} { // of a lease of 3s
+		for bug, want := range map[string]verdict.Verdict{"": verdict.Holds, "counts from the reply": verdict.Broken} {
+			t.Run(interval+" "+bug, func(t *testing.T) {
+				lock := renewingProgram(t, "OFFERS=lost ADVISED_MARGIN=1 LOADS_SCRIPT=1 INTERVAL="+interval, bug)
+				lock.Race = races.SlowRenewal.Name
+				concludeLock(t, lock).Last().Run.Require(t, want, oracle.Told)
+			})
+		}
+	}
+}
+
+func TestProgramThatTimesOutSkipsSlowAcquisition(t *testing.T) {
+	testlevel.Long(t)
+	t.Setenv("REDIS_URL", "redis://"+realredis.Start(t).Addr())
+	lock := renewingProgram(t, "OFFERS=lost READ_TIMEOUT=800ms", "")
+	lock.Race = races.SlowAcquisition.Name
+	c := concludeLock(t, lock)
+	require.Equal(t, verdict.NotOffered, c.Last().Verdict, c.Last().Story)
+	require.Contains(t, c.Last().Reason, "gives up on a slow acquisition")
+	require.Equal(t, verdict.Holds, c.Verdict, "the skipped race has no effect")
+}
+
+// renewingProgram returns runRenewingProgram with settings such as "INTERVAL=2s". It needs a Unix shell.
+func renewingProgram(t *testing.T, settings, bug string) userlock.Lock {
+	lock := programWith(t, examine.RenewingPrefix+bug)
+	lock.Program = settings + " " + lock.Program
+	return lock
+}
+
+func TestReplayUsesTheChosenTTL(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	var all sync.WaitGroup
+	defer all.Wait()
+	for _, test := range []struct {
+		settings, bug, race string
+		broken              oracle.Invariant
+		advice              string
+	}{
+		{"INTERVAL=1300ms", "", "overrun", "", "valid only for a TTL of 3s or more"},
+		{"MIN_LEASE=3s", "", "crash-before-expire", "", "the lease did not match the TTL"},
+		{"INTERVAL=1300ms", "", "short-ttl", oracle.Exclusion, "chose a TTL of 3s"},
+		{"REFUSE_UNDER=5s OFFERS=lost", "waits for the reply", "renewal-hangs", oracle.Told, "chose a TTL of 10s"},
+		{"INTERVAL=3s", "renews for any owner", "renewal-pause", oracle.OwnerOnly, "chose a TTL of 10s"},
+	} {
+		all.Go(func() {
+			t.Run(test.race, func(t *testing.T) {
+				lock := renewingProgram(t, test.settings, test.bug)
+				lock.Race = test.race
+				c := concludeLock(t, lock)
+				require.True(t, c.Last().HasVerdict(), "%s%s", c.Reason, c.Last().Reason)
+				require.Equal(t, test.broken, c.Last().Invariant, c.Last().Story)
+				require.Contains(t, adviceOf(c), test.advice)
+				require.Equal(t, test.race != "short-ttl", strings.Contains(c.Last().Story, "With a TTL of 1s,"), "make replay prints only the story")
+			})
+		})
+	}
+}
+
+func TestFloodIsNotBlamedOnTheMachine(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	lock := renewingProgram(t, "INTERVAL=1ns", "")
+	lock.Race = "overrun"
+	judged, err := lock.Run(t.Context(), root, nil)
+	require.NoError(t, err)
+	found := judged.Last()
+	require.True(t, found.HasVerdict() || found.Cause == cause.Floods, found.Reason) // a fast machine keeps up
+}

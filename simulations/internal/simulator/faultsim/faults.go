@@ -1,0 +1,151 @@
+package faultsim
+
+import (
+	"strings"
+	"time"
+
+	"redislocklab/simulations/internal/model/faults"
+	"redislocklab/simulations/internal/model/trace"
+)
+
+// network is the connection between a process and all its servers. It stays the same until the driver
+// changes it.
+type network struct {
+	delay       time.Duration // of each request and of each reply
+	partitioned bool          // no request arrives
+	brokenWatch bool          // all requests are lost until a command of the Tx has failed
+	loseNext    bool          // the next request is lost
+}
+
+// PlanFault injects a fault at step Runtime.FaultStep of the next call.
+func (p *Process) PlanFault(fault faults.ID) { p.call.fault = fault }
+
+// Disconnected reports whether the process has a client of its own, in another language, which did not send a command
+// again after the fault Resend.
+func (p *Process) Disconnected() bool { return p.disconnectedFrom != "" }
+
+// faultAt returns the fault to inject at the nth step of the current call, from 1. If a step cannot have the fault,
+// because Redis does not know its script, the next step has it.
+func (p *Process) faultAt(nth int) faults.ID {
+	if nth < p.rt.FaultStep {
+		return faults.None
+	}
+	return p.call.fault
+}
+
+// takeFault reports whether the fault to inject is this one. It is then injected, and not again.
+func (p *Process) takeFault(planned, fault faults.ID) bool {
+	if planned != fault {
+		return false
+	}
+	p.call.fault = faults.None
+	p.rt.FaultInjected = true
+	return true
+}
+
+// SlowDown makes every request and every reply of the process take d. What arrives after the client's read timeout
+// is lost.
+func (p *Process) SlowDown(d time.Duration) {
+	p.network.delay = p.rt.Clock.Scaled(d)
+}
+
+// Delay returns how long each request and each reply of the process takes.
+func (p *Process) Delay() time.Duration { return p.network.delay }
+
+// Far reports whether the connection to Redis is slow or interrupted.
+func (p *Process) Far() bool { return p.network.partitioned || p.network.delay > 0 }
+
+// LosesRequest reports whether the next request will be lost.
+func (p *Process) LosesRequest() bool { return p.network.loseNext }
+
+// LoseRequest loses the next command before it reaches Redis.
+func (p *Process) LoseRequest() { p.network.loseNext = true }
+
+// Partition loses every request of the process until Heal.
+func (p *Process) Partition() {
+	p.network.partitioned = true
+	p.Record(trace.Event{Kind: trace.CutOff})
+}
+
+// Heal ends a partition.
+func (p *Process) Heal() {
+	p.network.partitioned = false
+	p.Record(trace.Event{Kind: trace.Healed})
+}
+
+// PauseBefore pauses the whole process before a step: a command ("get", "del"), or the name of
+// a yield point. "del" also matches a script, because it may delete.
+func (p *Process) PauseBefore(step string) { p.pauseBefore = step }
+
+// mayResume reports whether a step may resume. If a pause is due at this step, it first pauses the process.
+func (p *Process) mayResume(s *Step) bool {
+	if p.Dead() || s.pipelined {
+		return true // its goroutine ends, or the server has the command
+	}
+	if !p.paused && p.beginsPause(s) {
+		p.pauseBefore, p.paused = "", true
+		p.Record(trace.Event{Kind: trace.Stopped, Command: p.rt.TraceCommandHead(s.Point, s.FirstArg)})
+	}
+	return !p.paused
+}
+
+// beginsPause reports whether a pause is due at this step. A planned pause is used up by that.
+func (p *Process) beginsPause(s *Step) bool {
+	mayDelete := p.pauseBefore == "del" && strings.HasPrefix(s.Point, "eval")
+	if s.Point == p.pauseBefore || mayDelete {
+		return true
+	}
+	if p.isDistinctCommand(s) {
+		return true
+	}
+	if !s.Schedulable {
+		return false
+	}
+	return p.takeFault(p.faultAt(p.call.steps+1), faults.Pause)
+}
+
+// Stop pauses the whole process, with all its goroutines.
+func (p *Process) Stop() {
+	p.paused = true
+	p.Record(trace.Event{Kind: trace.Stopped})
+}
+
+// Resume ends a pause.
+func (p *Process) Resume() {
+	p.paused = false
+	p.Record(trace.Event{Kind: trace.WentOn})
+	p.rt.RunUntilBlocked()
+}
+
+// Kill crashes the process. Commands that it has sent are executed.
+func (p *Process) Kill() {
+	p.crash()
+	p.rt.RunUntilBlocked()
+}
+
+func (p *Process) crash() {
+	p.end()
+	p.closeConnections()
+	p.Record(trace.Event{Kind: trace.Crashed})
+}
+
+// PauseAtDistinctCommand pauses the whole process before one of its next commands, also between two calls. Only commands
+// that differ in their name or their first argument are counted, and Runtime.FaultStep selects one of them. So a few runs
+// try every command of a loop, however often it repeats. cancel withdraws the pause if it has not begun.
+func (p *Process) PauseAtDistinctCommand() (cancel func()) {
+	p.distinct = map[string]bool{}
+	return func() { p.distinct = nil }
+}
+
+// isDistinctCommand counts a step, and reports whether the pause of PauseAtDistinctCommand begins before it.
+func (p *Process) isDistinctCommand(s *Step) bool {
+	if p.distinct == nil || !s.IsCommand {
+		return false
+	}
+	p.distinct[s.Point+" "+s.FirstArg] = true
+	if len(p.distinct) < p.rt.FaultStep {
+		return false
+	}
+	p.distinct, p.rt.FaultInjected = nil, true
+	return true
+}
