@@ -168,7 +168,7 @@ func TestCodeOfAnotherSystemIsAtomic(t *testing.T) {
 			_ = Call(ctx, "commit", func() error { code(ctx); return nil }, nil)
 		})
 	}
-	for _, kind := range []Kinds{faults.KindFailedCall, faults.KindCrash} {
+	for _, kind := range []faults.Kinds{faults.KindFailedCall, faults.KindCrash} {
 		steps := func(ctx context.Context) { Step(ctx, "write"); Step(context.Background(), "write") }
 		require.Empty(t, explore(t, program(steps), within(0, kind)).Failure)
 		_, err := Explore(t, program(func(context.Context) { time.Sleep(time.Second) }), within(0, kind))

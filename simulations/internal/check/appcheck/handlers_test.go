@@ -138,7 +138,7 @@ var handlers = []struct {
 }
 
 // within returns bounds with two preemptions, and one fault if there are kinds.
-func within(expiries int, kinds Kinds) Bounds {
+func within(expiries int, kinds faults.Kinds) Bounds {
 	b := DefaultBounds()
 	b.Expiries, b.Delays, b.Preemptions = expiries, expiries, 2
 	if kinds != 0 {

@@ -159,17 +159,6 @@ func (e *explorer) limitReached() bool {
 // noPromise is never violated. An exploration that checks only this continues after a violation.
 const noPromise oracle.Invariant = "nothing"
 
-// AllViolations returns every violation of any promise within the bounds, with the first schedule that
-// has it. It verifies the explorer itself: without reductions (reduce is false), it executes every
-// schedule, and must find the same. complete: there were at most maxSchedules.
-func AllViolations(t *testing.T, subject locks.Subject, bounds Bounds, reduce bool, maxSchedules int) (found map[string]string, complete bool) {
-	t.Helper()
-	bounds.Check = []oracle.Invariant{noPromise}
-	e := newExplorer(t, subject, bounds, options{mergeStates: reduce, cacheTransitions: reduce, findAll: true})
-	e.explore(t, func(soFar verdict.Report) bool { return soFar.Schedules <= maxSchedules })
-	return e.violations, e.graph.CountSchedules() <= maxSchedules
-}
-
 const reportEvery = time.Second / 5
 
 // progress is what the caller of a running exploration knows.

@@ -11,7 +11,7 @@ import (
 
 type verdictsByRace = map[string]verdict.Verdict
 
-func withSaved(t *testing.T, libraries ...measured.Lock) *Generator {
+func withSaved(t *testing.T, libraries ...peerverdicts.Lock) *Generator {
 	g := &Generator{T: t, Root: t.TempDir()}
 	require.NoError(t, peerverdicts.Write(g.Root, libraries))
 	return g

@@ -144,7 +144,7 @@ func TestWaiterThatPollsOftenIsSound(t *testing.T) {
 		s := sessionFor(t, lock, oracle.OwnerOnly)
 		s.Bounds.Expiries, s.Bounds.Faults, s.Bounds.OnlyFaults = 1, 1, "k"
 		s.examine()
-		found := s.exploreOnce(0, s.Bounds)
+		found := s.exploreOnce(s.Bounds)
 		require.Equal(t, want, found.Verdict, "%s: %s", lock, found.Sentence())
 	}
 }

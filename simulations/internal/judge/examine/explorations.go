@@ -3,7 +3,6 @@ package examine
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/judge/conclusion"
@@ -21,23 +20,23 @@ const maxStates = 1_000_000
 // each broken promise. If the limits do not allow all schedules with a fault, it explores those without one. The limit
 // of the commands is for all explorations together.
 func (s *session) exploreAllBreaks(findings.Finding) findings.Finding {
-	bounds, timeLimit, sent := s.firstBounds(), s.For, 0
+	bounds, sent := s.firstBounds(), 0
 	for first := true; ; first = false {
 		if s.StopsEarly && s.knowsItIsUnsafe() {
 			skipped := explorationOf(bounds)
 			skipped.Verdict, skipped.Cause = verdict.NotOffered, cause.KnownUnsafe
 			return skipped
 		}
-		found := s.exploreWithin(timeLimit, bounds)
+		found := s.exploreWithin(bounds)
 		next, ok := nextBounds(bounds, found, first)
 		if !ok {
 			return found
 		}
 		s.report(found)
-		bounds, timeLimit = next, s.For/3 // most other violations show early
+		bounds = next
 		if total := s.Bounds.MaxCommands; total > 0 {
 			sent += found.Run.Commands
-			bounds.MaxCommands = max(1, min(total-sent, total/3))
+			bounds.MaxCommands = max(1, min(total-sent, total/3)) // most other violations show early
 		}
 	}
 }
@@ -88,21 +87,18 @@ func nextBounds(bounds explorer.Bounds, found findings.Finding, first bool) (nex
 	return bounds, !ignored && found.Run.Schedule != ""
 }
 
-// exploreWithin explores for at most so long. 0: there is no time limit.
-func (s *session) exploreWithin(timeLimit time.Duration, bounds explorer.Bounds) findings.Finding {
-	return s.kind.independently(func() findings.Finding { return s.exploreOnce(timeLimit, bounds) })
+// exploreWithin repeats the exploration if earlier runs may have affected it.
+func (s *session) exploreWithin(bounds explorer.Bounds) findings.Finding {
+	return s.kind.independently(func() findings.Finding { return s.exploreOnce(bounds) })
 }
 
-func (s *session) exploreOnce(timeLimit time.Duration, bounds explorer.Bounds) findings.Finding {
-	f, start := explorationOf(bounds), time.Now()
+func (s *session) exploreOnce(bounds explorer.Bounds) findings.Finding {
+	f := explorationOf(bounds)
 	f.Lease = s.subject.LeaseOf(world.TTL)
 	s.report(f)
 	return f.With(explorer.ExploreWhile(s.t, s.subject, bounds, func(soFar verdict.Report) bool {
 		f.Schedules, f.Commands = soFar.Schedules, soFar.Commands
 		s.report(f)
-		if s.kind.keepsState() { // the exploration is repeated
-			return false
-		}
-		return timeLimit == 0 || time.Since(start) < timeLimit
+		return !s.kind.keepsState() // otherwise, the exploration is repeated
 	}))
 }

@@ -75,7 +75,7 @@ func TestProgramThatIsIrreproducibleAtFirst(t *testing.T) {
 	s.useKind()
 	defer s.kind.(*program).processes.Close()
 	bounds := explorer.Bounds{Check: []oracle.Invariant{oracle.NoOrphan}}
-	require.Equal(t, verdict.NotJudged, s.exploreOnce(0, bounds).Verdict)
-	found := s.exploreWithin(0, bounds)
+	require.Equal(t, verdict.NotJudged, s.exploreOnce(bounds).Verdict)
+	found := s.exploreWithin(bounds)
 	require.Equal(t, verdict.Holds, found.Verdict, found.Reason)
 }

@@ -22,7 +22,6 @@ type Request struct {
 	// userlock.Lock describes these.
 	Folder, Program, Dir string
 	Bounds               explorer.Bounds
-	For                  time.Duration
 	Length               int
 	Race, Schedule, Test string
 	Offline, StopsEarly  bool
@@ -57,7 +56,7 @@ func (r Request) Argument() string {
 	return r.Folder
 }
 
-// Checklist is what an exercise requires of a lock, in this order. Bounds and For do not apply to it.
+// Checklist is what an exercise requires of a lock, in this order. Request.Bounds does not apply to it.
 type Checklist struct {
 	SkippedRules []string          // rules of the contract that are not checked; all others come first
 	Races        []string          // "misdelete"

@@ -23,7 +23,7 @@ func (s *session) sequenceBounds() sequences.Bounds {
 func (s *session) sequencesStep(bounds sequences.Bounds) step {
 	return step{findings.Finding{Step: i18n.Mark("sequences of calls"), Sequences: true, Checked: s.results.Promises}, func(f findings.Finding) findings.Finding {
 		const reportInterval = time.Second / 4 // a report is too slow for every sequence
-		start, reported := time.Now(), time.Now()
+		reported := time.Now()
 		s.mark("")
 		if said := preflight.Check(s.t, s.subject).Said; said != nil { // as in every other simulated step
 			return f.With(*said)
@@ -34,7 +34,7 @@ func (s *session) sequencesStep(bounds sequences.Bounds) step {
 				f.Schedules, reported = soFar.Schedules, time.Now()
 				s.report(f)
 			}
-			return !s.kind.keepsState() && (s.For == 0 || time.Since(start) < s.For)
+			return !s.kind.keepsState()
 		})
 		f.Length = result.Length
 		return f.With(result.Report)

@@ -156,7 +156,7 @@ func explorationOf(bounds explorer.Bounds) findings.Finding {
 }
 
 // explore executes every schedule within the bounds.
-func (s *session) explore(f findings.Finding) findings.Finding { return s.exploreOnce(0, *f.Bounds) }
+func (s *session) explore(f findings.Finding) findings.Finding { return s.exploreOnce(*f.Bounds) }
 
 // rules returns the rules that apply to the lock. An exercise has more of them, but those about the handoff and the renewal
 // apply only if a RuleGroup names them.

@@ -21,11 +21,10 @@ type Lock struct {
 	Program  string // the command that starts a lock in another language, instead of Folder
 	Dir      string // absolute: the folder in which the user types commands; "": the root of the repository
 	Bounds   explorer.Bounds
-	For      time.Duration // time limit of the exploration; 0: none. Unlike Bounds.MaxCommands, it makes the verdict depend on the machine's speed
-	Length   int           // of the longest sequence of calls, such as DefaultLength; 0: try none
-	Race     string        // judge only this race
-	Schedule string        // replay only this schedule, or this sequence of calls
-	Offline  bool          // do not use the server of REDIS_URL
+	Length   int    // of the longest sequence of calls, such as DefaultLength; 0: try none
+	Race     string // judge only this race
+	Schedule string // replay only this schedule, or this sequence of calls
+	Offline  bool   // do not use the server of REDIS_URL
 
 	StopsEarly bool // skip the remaining explorations as soon as a violation has shown two holders, or an unprotected one
 
@@ -41,7 +40,7 @@ type Lock struct {
 // request returns what to ask of the first child.
 func (l Lock) request() examine.Request {
 	return examine.Request{
-		Folder: l.Folder, Program: l.Program, Dir: l.Dir, Bounds: l.Bounds, For: l.For, Length: l.Length,
+		Folder: l.Folder, Program: l.Program, Dir: l.Dir, Bounds: l.Bounds, Length: l.Length,
 		Race: l.Race, Schedule: l.Schedule, Test: l.Test, Offline: l.Offline, StopsEarly: l.StopsEarly, Checklist: l.Checklist,
 	}
 }

@@ -40,7 +40,7 @@ func (c Conn) Break(err error) bool {
 	return true
 }
 
-// Fail is Fail for a network error, which also breaks a sticky connection.
+// Fail is like the function Fail, for a network error, which also breaks a sticky connection.
 func (c Conn) Fail(cmds []redis.Cmder, err error) error {
 	c.Break(err)
 	return Fail(cmds, err)

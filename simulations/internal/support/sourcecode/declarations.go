@@ -56,7 +56,7 @@ func DeclarationText(file, source, name string) (string, error) {
 	return "", fmt.Errorf("%s has no function %s", file, name)
 }
 
-// DeclarationsOf is like Read, for a file that is already parsed.
+// DeclarationsOf is like ReadDeclarations, for a file that is already parsed.
 func DeclarationsOf(positions *token.FileSet, file *ast.File) (all []Declaration) {
 	for _, syntax := range file.Decls {
 		d := Declaration{Syntax: syntax, Positions: positions}

@@ -1,5 +1,5 @@
-// Package exercisetest lets the test in an exercise's folder check the solution. The stages can't import internal packages.
-package exercisetest
+// Package solutiontest lets the test in an exercise's folder check the solution. The stages can't import internal packages.
+package solutiontest
 
 import (
 	"testing"
