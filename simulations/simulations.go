@@ -50,9 +50,6 @@ func Stages() []locks.Subject {
 //
 // Unlike real processes, the simulated ones share the lock's package variables.
 // In addition, holding a sync.Mutex during a command stops the simulated clock.
-// "make judge" has neither limitation, because it builds the package once per
-// process and substitutes its own mutexes. See
-// simulations/docs/judge-your-lock.md.
 func Play(t *testing.T, s world.Scenario, subject locks.Subject, also ...oracle.Invariant) verdict.Report {
 	t.Helper()
 	return NewRunner(subject).Play(t, s, also...)

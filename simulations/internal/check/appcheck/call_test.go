@@ -44,7 +44,7 @@ func pay(ctx context.Context, _ *redis.Client, log func(any)) {
 
 func TestOutcomesOfACall(t *testing.T) {
 	const healthy = "effect true"
-	for kinds, want := range map[Kinds][]string{
+	for kinds, want := range map[faults.Kinds][]string{
 		faults.KindFailedCall: {healthy, "abort false", "effect false", "false effect"},
 		faults.KindCrash:      {healthy, "abort crash", "effect crash"},
 		faults.AllKinds &^ faults.KindFailedCall &^ faults.KindCrash: {healthy},

@@ -18,7 +18,7 @@ import (
 // Each outcome is the counter in Redis, and what the process has seen.
 func TestOutcomesOfEachKind(t *testing.T) {
 	const healthy = "2: ok ok deferred"
-	for kinds, want := range map[Kinds][]string{
+	for kinds, want := range map[faults.Kinds][]string{
 		faults.KindCrash:       {healthy, ":", "1:", "1: ok", "2: ok", "2: ok ok"},
 		faults.KindLostRequest: {healthy, "1: error ok deferred", "1: ok error deferred"},
 		faults.KindLostReply:   {healthy, "2: error ok deferred", "2: ok error deferred"},
@@ -145,7 +145,7 @@ func TestEachDelayFindsABugOfItsOwn(t *testing.T) {
 		}
 	}
 	for _, test := range []struct {
-		kind     Kinds
+		kind     faults.Kinds
 		schedule string
 		program  func(*Run)
 	}{

@@ -62,7 +62,7 @@ func TestPreemptionsRiseStepByStep(t *testing.T) {
 	for name, c := range map[string]struct {
 		program  Program
 		expiries int
-		kinds    Kinds
+		kinds    faults.Kinds
 	}{
 		"steps":   {processes(takesSteps(3), takesSteps(3)), 0, 0},
 		"faults":  {processes(takesSteps(3), takesSteps(2)), 0, faults.KindCrash},
@@ -83,7 +83,7 @@ func TestPreemptionsRiseStepByStep(t *testing.T) {
 
 func TestSimplestFailureMayHaveMorePreemptions(t *testing.T) {
 	bounds := within(0, 1)
-	bounds.Kinds = Crash
+	bounds.Kinds = faults.KindCrash
 	result := explore(t, func(run *Run) {
 		count := 0
 		increment := func(ctx context.Context, _ *redis.Client) {

@@ -3,6 +3,7 @@ package explorer_test
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -22,7 +23,11 @@ func TestCommandOnABrokenConnectionExcusesNothing(t *testing.T) {
 			return err
 		}, l.Key)
 		return nil
-	}}.Subject()
+	}}
+	hidesErrors.Wait = func(ctx context.Context, l *toy.Locker, ttl time.Duration) error { // only a waiter promises this
+		_, err := l.Attempt(ctx, ttl)
+		return err
+	}
 	bounds := explorer.Bounds{Actors: 2, Faults: 1, Check: []oracle.Invariant{oracle.NoOrphan}}
-	explorer.Replay(t, hidesErrors, bounds, "AAAArA").Require(t, verdict.Broken, oracle.NoOrphan)
+	explorer.Replay(t, hidesErrors.Subject(), bounds, "AAAArA").Require(t, verdict.Broken, oracle.NoOrphan)
 }

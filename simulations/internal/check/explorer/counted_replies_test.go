@@ -36,8 +36,17 @@ func (l quorumLock) subject() locks.Subject {
 	return locks.Subject{Name: "quorum", Nodes: 2, Counts: true, NewOn: func(servers []redis.UniversalClient, _ string) locks.Locker {
 		lock := l
 		lock.servers = servers
+		if l.dependsOnTheLast {
+			return waitingQuorumLock{&lock}
+		}
 		return &lock
 	}}
+}
+
+type waitingQuorumLock struct{ *quorumLock }
+
+func (l waitingQuorumLock) Lock(ctx context.Context, ttl time.Duration) error {
+	return lockOnce(ctx, l, ttl)
 }
 
 const quorumKey = "lock:{order}"

@@ -14,7 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
-	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -191,11 +190,13 @@ func TestReplayWaiterPausedBeforeAReply(t *testing.T) {
 	require.Equal(t, "B", retry.Owner, "\n%s", report)
 }
 
-func TestCheckSchedule(t *testing.T) {
-	require.NoError(t, checkSchedule("AAqtA2BsD"))
-	require.Equal(t, "A Aq t A2 Bs D", strings.Join(schedule.Split("AAqtA2BsD"), " "))
+func TestParseSchedule(t *testing.T) {
+	steps, err := ParseSchedule("AAqtA2BsD")
+	require.NoError(t, err)
+	require.Equal(t, []string{"A", "Aq", "t", "A2", "Bs", "D"}, steps)
 	for _, invalid := range []string{"E", "Ay", "xl", "a", "A B", "tt1", "AAA…"} {
-		require.ErrorContains(t, checkSchedule(invalid), invalid)
+		_, err := ParseSchedule(invalid)
+		require.ErrorContains(t, err, invalid)
 	}
 }
 

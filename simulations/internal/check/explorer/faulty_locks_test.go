@@ -3,6 +3,7 @@ package explorer
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"testing"
 	"time"
 
@@ -12,7 +13,17 @@ import (
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
 	"redislocklab/simulations/internal/support/toy"
+	"redislocklab/simulations/locks"
 )
+
+// lockOnce is a Lock with a single attempt. Only a lock with that method promises the second half of no-orphan.
+func lockOnce(ctx context.Context, l locks.Locker, ttl time.Duration) error {
+	acquired, err := l.TryLock(ctx, ttl)
+	if !acquired && err == nil {
+		return errors.New("busy")
+	}
+	return err
+}
 
 func TestExploreFaultyLocks(t *testing.T) {
 	for name, test := range map[string]struct {
@@ -44,6 +55,8 @@ func TestExploreFaultyLocks(t *testing.T) {
 					l.Token = ""
 				}
 				return n > 0, err
+			}, Wait: func(ctx context.Context, l *toy.Locker, ttl time.Duration) error {
+				return lockOnce(ctx, l, ttl)
 			}}, Bounds{Actors: 1, Expiries: -1, Faults: 1, Check: []oracle.Invariant{oracle.NoOrphan}}, oracle.NoOrphan, want{conflict: trace.NotReleased, of: "A"},
 		},
 		"polling without a pause": {

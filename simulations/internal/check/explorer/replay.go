@@ -23,14 +23,10 @@ var lockSchedule = regexp.MustCompile(`^([A-D][2-9]?[` + schedule.FaultLetters +
 
 // ParseSchedule returns the steps of a schedule, or an error if the string is not a schedule.
 func ParseSchedule(text string) ([]string, error) {
-	return schedule.Split(text), checkSchedule(text)
-}
-
-func checkSchedule(text string) error {
 	if !lockSchedule.MatchString(text) {
-		return i18n.Errorf("%q is not a schedule; use steps like A, A2, Ac, B, t (simulations/docs/races.md)", schedule.Abbreviate(text))
+		return nil, i18n.Errorf("%q is not a schedule; use steps like A, A2, Ac, B, t (simulations/docs/races.md)", schedule.Abbreviate(text))
 	}
-	return nil
+	return schedule.Split(text), nil
 }
 
 // ActorsIn returns how many processes a schedule names, and at least 2.
@@ -101,7 +97,7 @@ func (r *Replayer) Position(t *testing.T, bounds Bounds, schedule string) (at Po
 func (r *Replayer) position(t *testing.T, bounds Bounds, schedule string, anyExpiries bool) (at Position, err error) {
 	t.Helper()
 	steps, retry := strings.CutSuffix(schedule, retrySuffix)
-	if err := checkSchedule(steps); err != nil {
+	if _, err := ParseSchedule(steps); err != nil {
 		return at, err
 	}
 	bounds.Actors = cmp.Or(bounds.Actors, ActorsIn(steps))

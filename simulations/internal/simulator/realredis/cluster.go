@@ -16,7 +16,6 @@ import (
 type Cluster struct {
 	Primaries, Replicas []*Server
 
-	t       *testing.T
 	failing int           // index of the primary whose replica was detached
 	moved   map[int64]int // index of the primary that a slot was moved to
 }
@@ -27,7 +26,7 @@ func lastSlot(i int) int { return (i+1)*16384/3 - 1 }
 // StartCluster starts a Cluster, and returns when all its servers know each other.
 func StartCluster(t *testing.T, replicas bool) *Cluster {
 	t.Helper()
-	c := &Cluster{t: t, moved: map[int64]int{}}
+	c := &Cluster{moved: map[int64]int{}}
 	start := func() *Server {
 		return Start(t, "--cluster-enabled", "yes", "--cluster-config-file", "nodes.conf", "--cluster-node-timeout", "1000")
 	}
