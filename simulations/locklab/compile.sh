@@ -2,7 +2,7 @@
 # Downloads and compiles what some packages import, and shows how much is done: sh compile.sh [-test] PACKAGE...
 # With -test, that includes the imports of their tests. Errors are left to the caller's go build or go test, which finds
 # them again. This is a shell script because it runs before anything is compiled: a Go program would show nothing while
-# the runtime compiles. The builds of the judge (foreign/progress.go) cannot use it, because Windows has no sh.
+# the runtime compiles. The builds of the judge (gobuild/progress.go) cannot use it, because Windows has no sh.
 case $LAB_LANG in
 [Zz][Hh]*)
 	download='正在下载：第 %s 个模块，共 %s 个' compile='正在编译：第 %s 个包，共 %s 个'

@@ -50,6 +50,6 @@ func notJudged(reason string) string {
 
 // fill wraps a paragraph. Commands in backticks and paths stay on one line.
 func fill(columns int, paragraph string) string {
-	lines := drawing.Fill(columns, printable.ProtectPaths(printable.Protect(paragraph)))
-	return printable.Restore(strings.TrimSuffix(lines, "\n"))
+	lines := drawing.Fill(columns, printable.ProtectPaths(printable.ProtectCode(paragraph)))
+	return printable.Unprotect(strings.TrimSuffix(lines, "\n"))
 }

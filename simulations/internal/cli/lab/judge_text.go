@@ -83,8 +83,8 @@ func reasonFits(c conclusion.Conclusion) bool {
 func longReason(reason string) string {
 	rest, endsWithCode := strings.CutSuffix(reason, "`")
 	if start := strings.LastIndex(rest, "`"); endsWithCode && start >= 0 {
-		before, command := printable.Protect(rest[:start]), rest[start+1:]
-		return printable.Restore(markdown.Wrap(i18n.Capitalize(before))) + "\n  " + command + "\n"
+		before, command := printable.ProtectCode(rest[:start]), rest[start+1:]
+		return printable.Unprotect(markdown.Wrap(i18n.Capitalize(before))) + "\n  " + command + "\n"
 	}
 	return markdown.Wrap(i18n.Sprintf("%s.", i18n.Capitalize(reason)))
 }

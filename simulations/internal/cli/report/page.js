@@ -199,12 +199,13 @@ function currentView() {
 
 const keys = { ArrowLeft: 'back', ArrowRight: 'next', Home: 'first', End: 'last', '!': 'break' };
 
-// The keys step through a run only while it is on the screen. In the list of comparisons, they keep their usual meaning,
-// except for ← and →.
+// The keys step through a run only while it is on the screen, and not once the reader has scrolled past most of it. In the
+// list of comparisons, they keep their usual meaning, except for ← and →.
 addEventListener('keydown', event => {
   const target = keys[event.key], inList = event.target === byID('compare');
   if (!target || event.ctrlKey || event.altKey || event.metaKey || (inList && !event.key.startsWith('Arrow'))) return;
-  if (!currentView().shown?.some(run => heightOnScreen(run) > 0)) return;
+  const isBeingRead = run => heightOnScreen(run) > 0 && run.element.getBoundingClientRect().bottom > innerHeight / 4;
+  if (!currentView().shown?.some(isBeingRead)) return;
   if (moveTo(target) || inList) event.preventDefault();
 });
 byID('controls').addEventListener('click', event => moveTo(event.target.dataset.target));

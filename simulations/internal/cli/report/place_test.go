@@ -115,11 +115,14 @@ func TestKeysLeaveARunOutOfSightAlone(t *testing.T) {
 	c.useLaptop()
 	for _, section := range []string{"races", "shop"} {
 		for _, key := range []string{"End", "Home", "ArrowRight", "ArrowLeft", "!"} {
-			c.open(file, section)
-			run[any](c, `byID(%q).scrollIntoView(); addEventListener('keydown', event => window.prevented = event.defaultPrevented)`, section)
-			c.press(key)
-			require.Equal(t, "#"+section, run[string](c, `location.hash`), key)
-			require.False(t, run[bool](c, `prevented`), key)
+			for _, above := range []int{0, 150} { // above the races, the end of a run is then on the screen
+				c.open(file, section)
+				run[any](c, `byID(%q).scrollIntoView(); scrollBy(0, -%d);
+					addEventListener('keydown', event => window.prevented = event.defaultPrevented)`, section, above)
+				c.press(key)
+				require.Equal(t, "#"+section, run[string](c, `location.hash`), key)
+				require.False(t, run[bool](c, `prevented`), key)
+			}
 		}
 	}
 }

@@ -16,7 +16,7 @@ import (
 
 // Report is everything that a child has reported.
 type Report struct {
-	Results   json.RawMessage `json:",omitempty"` // of package userlock
+	Results   json.RawMessage `json:",omitempty"` // an examine.Results
 	Lacks     string          // the first feature that the lock has used and the embedded Redis lacks
 	TrySleeps time.Duration   // how long a program sleeps before it reports a refusal; 0: it doesn't
 	Restarts  bool            // many runs need new processes of a program

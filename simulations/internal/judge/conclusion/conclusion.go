@@ -1,4 +1,4 @@
-// Package conclusion derives the verdict about a lock from its findings, and words the advice. Start with Draw, which
+// Package conclusion derives the verdict about a lock from its findings, and words the advice. Start with Of, which
 // decides by the table in policy.go. diagnosis.go names the mistake, and guidance.go says what to do about it.
 package conclusion
 
@@ -41,9 +41,10 @@ type Conclusion struct {
 	obstacle cause.Cause // of Reason
 }
 
-// Draw returns the conclusion about the lock that was judged. The verdict is Broken if there is a violation that counts,
-// and otherwise Holds only if every check that could have found one has run. The other arguments become its fields.
-func Draw(j findings.Judged, folder, argument string, selected bool) Conclusion {
+// Of returns the conclusion about the lock that was judged. The verdict is Broken if there is a violation that counts,
+// and otherwise Holds only if every check that could have found one has run. folder and argument name the lock in the
+// advice, and selected says that the user has chosen the promises.
+func Of(j findings.Judged, folder, argument string, selected bool) Conclusion {
 	c := Conclusion{Folder: folder, Argument: argument, Judged: j, Selected: selected}
 	c.sortFindings()
 	c.withdrawRepetitions()

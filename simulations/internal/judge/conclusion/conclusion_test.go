@@ -91,7 +91,7 @@ func TestConclude(t *testing.T) {
 		"a crash":  {judged: findings.Judged{Crash: "It ends the process."}, verdict: verdict.Broken, broken: promises{oracle.Sound}},
 		"a reason": {judged: findings.Judged{Reason: "it opens a connection"}, verdict: verdict.NotJudged, reason: "it opens a connection"},
 	} {
-		c := Draw(test.judged, "x", "x", false)
+		c := Of(test.judged, "x", "x", false)
 		require.Equal(t, test.verdict, c.Verdict, name)
 		require.Equal(t, test.reason, c.Reason, name)
 		require.Equal(t, test.kept, c.Kept, name)
@@ -124,7 +124,7 @@ func TestPolicyForRules(t *testing.T) {
 		"a second holder, with PROMISES":  {rule: findings.Finding{Admitted: true}, races: simulated, check: only(oracle.OwnerOnly)},
 	} {
 		test.rule.Verdict, test.rule.RuleName, test.rule.Rule = verdict.Broken, "works", "It works."
-		c := Draw(findings.Judged{Findings: append([]findings.Finding{test.rule}, test.races...)}, "", "", test.check != nil)
+		c := Of(findings.Judged{Findings: append([]findings.Finding{test.rule}, test.races...)}, "", "", test.check != nil)
 		require.Equal(t, test.check == nil, c.Counts(test.rule), name)
 		require.Equal(t, test.broken, c.Broken, name)
 	}
@@ -134,7 +134,7 @@ func TestViolationThatCanBeReplayedIsPreferred(t *testing.T) {
 	panics := findings.Finding{Verdict: verdict.Broken, Invariant: oracle.Sound}
 	explored, raced := panics, panics
 	explored.Bounds, raced.Race = &explorer.Bounds{}, "misdelete"
-	c := Draw(findings.Judged{Findings: []findings.Finding{raced, explored}}, "", "", false)
+	c := Of(findings.Judged{Findings: []findings.Finding{raced, explored}}, "", "", false)
 	require.Equal(t, "misdelete", c.Violations[0].Replay())
 }
 

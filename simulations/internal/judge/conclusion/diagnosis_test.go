@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/internal/check/contract"
 	"redislocklab/simulations/internal/check/sequences"
 	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -84,4 +85,13 @@ func TestRulesOnWhichADecisionDependsExist(t *testing.T) {
 	}
 	require.Contains(t, names, ruleNoConnection)
 	require.Subset(t, names, slices.Collect(maps.Keys(solutionByRule)))
+}
+
+// The explorer and a general rule both call Unlock without an acquisition.
+func TestPanicOfAnUnacquiredLockHasTheSameRemarkInARule(t *testing.T) {
+	explored := findings.Finding{Verdict: verdict.Broken, Cause: cause.PanicUnacquired}
+	rule := explored
+	rule.RuleName, rule.Rule = "not held", "Unlock returns an error."
+	require.Contains(t, Remark(explored), "nil check")
+	require.Equal(t, Remark(explored), Remark(asViolation(rule)))
 }

@@ -235,7 +235,7 @@ func (c Conclusion) nextStep() []string {
 			"If it has a mode with such a key, use that in the adapter.")}
 	case found:
 		return []string{i18n.Lookup(step)}
-	case !isProgram && (c.obstacle == cause.NeedsAdapter || slices.Contains(NeedOwnProcess, c.obstacle)): // see withNextStep
+	case !isProgram && (c.obstacle == cause.NeedsAdapter || slices.Contains(NeedOwnProcess, c.obstacle)): // see userlock/go_adapter.go
 		return nil
 	}
 	return []string{i18n.Text("Remove the cause and judge the lock again; simulations/docs/judge-your-lock.md describes what the judge needs.")}

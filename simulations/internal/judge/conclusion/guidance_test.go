@@ -20,7 +20,7 @@ func TestEachCauseGetsItsNextStep(t *testing.T) {
 	for why, step := range nextSteps {
 		exploration := findings.Finding{Bounds: &explorer.Bounds{}, Verdict: verdict.NotJudged, Cause: why, Reason: reason}
 		for _, judged := range []findings.Judged{{Cause: why, Reason: reason}, {Findings: []findings.Finding{exploration}}} {
-			require.Equal(t, []string{step}, Draw(judged, "mine", "mine", false).Guidance, why)
+			require.Equal(t, []string{step}, Of(judged, "mine", "mine", false).Guidance, why)
 		}
 	}
 }
@@ -34,7 +34,7 @@ func TestReasonsOfTheConclusionHaveTheirOwnNextStep(t *testing.T) {
 		cause.TooManySchedules: {Findings: exploration(verdict.Stopped)},
 		cause.OtherPromise:     {Findings: exploration(verdict.Broken)},
 	} {
-		c := Draw(judged, "", "", true)
+		c := Of(judged, "", "", true)
 		require.Equal(t, []string{nextSteps[why]}, c.Guidance, why)
 	}
 }
@@ -60,5 +60,5 @@ func TestNextStepsNameExistingPages(t *testing.T) {
 
 func TestAProgramIsNotToldToReturnNil(t *testing.T) {
 	judged := findings.Judged{Findings: []findings.Finding{{RuleName: RuleRefusal, Verdict: verdict.Broken, Cause: cause.RefusalIsError}}}
-	require.Contains(t, Draw(judged, "", commands.Program("python3 adapter.py"), false).Guidance[0], "return `false` instead")
+	require.Contains(t, Of(judged, "", commands.Program("python3 adapter.py"), false).Guidance[0], "return `false` instead")
 }

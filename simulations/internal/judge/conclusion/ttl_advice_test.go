@@ -39,7 +39,7 @@ func concludeWith(choice findings.TTLChoice, renews bool, all ...findings.Findin
 	if choice.TTL > 0 {
 		j.RealTime = "it has its own clock"
 	}
-	return Draw(j, "", "", false)
+	return Of(j, "", "", false)
 }
 
 func TestAdviceNamesTheTTLOnlyIfALongerOneWorks(t *testing.T) {

@@ -56,7 +56,7 @@ func TestWatchdogThatNeedsTheContextOfLock(t *testing.T) {
 // The result ends with the worst violation, so the advice must be about that run.
 func TestAdviceAboutTheWatchdogsContextFitsTheWorstRun(t *testing.T) {
 	const bound = "waits; watchdog; keeps the context"
-	c := conclusion.Draw(findings.Judged{BoundToContext: true, Renews: []string{"TryLock", "Lock"}, Promises: only(oracle.OwnerOnly), Findings: []findings.Finding{
+	c := conclusion.Of(findings.Judged{BoundToContext: true, Renews: []string{"TryLock", "Lock"}, Promises: only(oracle.OwnerOnly), Findings: []findings.Finding{
 		resultOf(t, bound, "long-work", ""), resultOf(t, bound, "work-after-wait", ""), resultOf(t, bound+"; plain delete", "misdelete", ""),
 	}}, "", "", false)
 

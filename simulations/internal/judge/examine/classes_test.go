@@ -30,7 +30,7 @@ func sessionFor(t *testing.T, words string, promises ...oracle.Invariant) *sessi
 }
 
 func (s *session) conclude(j findings.Judged) conclusion.Conclusion {
-	return conclusion.Draw(j, s.Name(), s.Argument(), s.Bounds.Check != nil)
+	return conclusion.Of(j, s.Name(), s.Argument(), s.Bounds.Check != nil)
 }
 
 // concludeWithoutRules leaves out the rules, because a broken one fails the test.

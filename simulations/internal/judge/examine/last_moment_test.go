@@ -89,14 +89,14 @@ func TestExcusedTakeoverIsNamedAsNotTested(t *testing.T) {
 		"margin":                                        false,
 		"":                                              false,
 	} {
-		c := conclusion.Draw(findings.Judged{Lease: "The lease is longer.", Findings: []findings.Finding{lastMomentOf(t, lock)}}, "", "", false)
+		c := conclusion.Of(findings.Judged{Lease: "The lease is longer.", Findings: []findings.Finding{lastMomentOf(t, lock)}}, "", "", false)
 		require.Equal(t, excused, reliesOnTTL(c), lock)
 		require.Equal(t, !excused, strings.Contains(strings.Join(c.Assumptions, " "), "Callers know this lease"), lock)
 	}
 
 	// If the lock is broken, callers may not be able to rely on the TTL either.
 	excused, broken := lastMomentOf(t, "margin; takes over in the last second"), resultOf(t, "plain delete", "misdelete", "")
-	c := conclusion.Draw(findings.Judged{Promises: only(oracle.OwnerOnly), Findings: []findings.Finding{excused, broken}}, "", "", false)
+	c := conclusion.Of(findings.Judged{Promises: only(oracle.OwnerOnly), Findings: []findings.Finding{excused, broken}}, "", "", false)
 	require.Equal(t, verdict.Broken, c.Verdict)
 	require.False(t, reliesOnTTL(c))
 }

@@ -157,7 +157,7 @@ func TestANilCheckIsAdvisedOnlyIfContextPanicsWithoutTheLock(t *testing.T) {
 	subject := handleSubject("", withContext)
 	require.Equal(t, cause.PanicInContext, problemOf(t, ruleNamed(subject, "context: not held"), subject).Cause)
 	rule := findings.Finding{Verdict: verdict.Broken, RuleName: "context: not held", Cause: cause.PanicInContext}
-	c := conclusion.Draw(findings.Judged{Findings: []findings.Finding{{Race: "misdelete", Verdict: verdict.Holds}, rule}}, "", "", false)
+	c := conclusion.Of(findings.Judged{Findings: []findings.Finding{{Race: "misdelete", Verdict: verdict.Holds}, rule}}, "", "", false)
 	require.Regexp(t, "calls Context while no lock is held.*nil check", conclusion.Remark(c.Violations[0]))
 
 	s := sessionFor(t, "")

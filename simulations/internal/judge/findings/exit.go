@@ -66,7 +66,7 @@ func (e Exit) Crash() string {
 	return sentence + "\n" + fatal
 }
 
-// crashParts returns the sentence of crash, and the fatal line if there is one.
+// crashParts returns the sentence of Crash, and the fatal line if there is one.
 func (e Exit) crashParts() (sentence, fatal string) {
 	if !e.Crashed() {
 		return "", ""

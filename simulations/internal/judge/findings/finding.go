@@ -20,7 +20,7 @@ import (
 //	an exploration      has Bounds
 //	sequences of calls  have Sequences
 //	a single rule       has RuleName
-//	several rules       of a Checklist have Group, if they are a RuleGroup with a Number
+//	several rules       of an exercise have Group, if they are an examine.RuleGroup with a Number
 //
 // The replay of an interleaving and a situation of the ticket shop have none of these. The fields for other kinds are zero.
 type Finding struct {
@@ -50,7 +50,7 @@ type Finding struct {
 	SharesObject     bool // it is about goroutines that share a lock object
 
 	// These describe a step with one rule or several. It ends at the first rule that does not hold.
-	Group      int    // the Number of a RuleGroup
+	Group      int    // the Number of an examine.RuleGroup
 	Rules      int    // how many rules have held
 	Rule       string // the rule that does not hold, in one sentence
 	Asked      string // the line that checks it: "contract/common.go:120"

@@ -14,6 +14,7 @@ import (
 	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/bubble"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 )
 
 // Dial replaces a function that creates a client, such as redis.NewClient. The replacement ends the process
@@ -70,7 +71,7 @@ func caller() string {
 	pcs := make([]uintptr, 32)
 	for frames := runtime.CallersFrames(pcs[:runtime.Callers(1, pcs)]); ; {
 		frame, more := frames.Next()
-		if strings.HasPrefix(frame.Function, judgedPackages) || !more {
+		if strings.HasPrefix(frame.Function, stacktrace.JudgedModule+"/") || !more {
 			return fmt.Sprintf("%s:%d", filepath.Base(frame.File), frame.Line)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/judge/childreport"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/simulator/stall"
 )
 
@@ -105,16 +106,13 @@ func (w *watcher) check(now sight) (kind childreport.Kind) {
 func lockRuns() bool {
 	for stack := range strings.SplitSeq(stacks(), "\n\n") {
 		state, _, _ := strings.Cut(stack, "\n")
-		inLock := strings.Contains(stack, "\n"+judgedPackages) || strings.Contains(stack, "created by "+judgedPackages)
+		inLock := strings.Contains(stack, "\n"+stacktrace.JudgedModule+"/") || strings.Contains(stack, "created by "+stacktrace.JudgedModule+"/")
 		if inLock && strings.Contains(state, "[run") { // running, runnable
 			return true
 		}
 	}
 	return false
 }
-
-// judgedPackages starts the path of every package that was rebuilt for the judge.
-const judgedPackages = "redislocklab/simulations/judged/"
 
 // stacks returns at most 1 MB of stacks, because the parent process keeps only the end of long output, and needs the
 // line above them.

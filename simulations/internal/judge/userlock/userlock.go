@@ -48,7 +48,7 @@ func (l Lock) request() examine.Request {
 // Conclude returns the verdict for what Run has found.
 func (l Lock) Conclude(j findings.Judged) conclusion.Conclusion {
 	r := l.request()
-	return conclusion.Draw(j, r.Name(), r.Argument(), l.Bounds.Check != nil)
+	return conclusion.Of(j, r.Name(), r.Argument(), l.Bounds.Check != nil)
 }
 
 // needsBuild is false if the running executable can judge the lock.
@@ -64,7 +64,7 @@ const maxStarts = 3
 // current step to progress, which may be nil. The result contains everything that is wrong with the lock;
 // an error means that the judge could not do its work. Conclude gives the verdict.
 //
-// Some things are tried more than once. These are the retries, from the outermost to the innermost:
+// Some things are tried more than once. From the outermost to the innermost (the functions are in package examine):
 //
 //   - If a program cannot be simulated, Run begins again in real time, once.
 //   - If the lock ends the child, Run starts another one for the remaining steps, up to three in all.
@@ -93,7 +93,7 @@ func (l Lock) Run(ctx context.Context, root string, progress func(findings.Findi
 	var all findings.Judged
 	request := l.request()
 	for starts := 1; ; starts++ {
-		// A child examines the lock, and takes the remaining steps: see allSteps and checklistSteps.
+		// A child examines the lock, and takes the remaining steps: see allSteps and checklistSteps in package examine.
 		child, err := built.judge(ctx, request, progress)
 		if err != nil {
 			return all.Printable(), err
@@ -158,13 +158,10 @@ func (l Lock) endedBeforeFirstStep(j *findings.Judged, child outcome) {
 	}
 }
 
-// DefaultCommands is a limit for Bounds.MaxCommands that most locks do not reach. A core sends so many in 10 to 20
-// seconds.
-const DefaultCommands = 100_000
-
-// DefaultBounds returns the bounds of a judge who is given none.
+// DefaultBounds returns the bounds that apply unless the user chooses others. Most locks don't reach the limit of
+// commands, which takes one core 10 to 20 seconds.
 func DefaultBounds() explorer.Bounds {
-	return explorer.Bounds{Actors: 2, Expiries: 1, Faults: 1, MaxCommands: DefaultCommands}
+	return explorer.Bounds{Actors: 2, Expiries: 1, Faults: 1, MaxCommands: 100_000}
 }
 
 // DefaultLength returns the Length with which make judge and locktest judge a lock.

@@ -10,10 +10,10 @@ import (
 	"sync"
 )
 
-// ClientLibrary begins the names of the functions of go-redis.
-const ClientLibrary = "github.com/redis/go-redis/"
-
 const (
+	ClientLibrary = "github.com/redis/go-redis/" // begins the names of the functions of go-redis
+	JudgedModule  = labFolder + "/judged"        // is the program that the judge builds; the copies of a lock's packages are below it
+
 	labModule    = "redislocklab"
 	labFolder    = labModule + "/simulations"
 	guardPackage = labFolder + "/internal/judge/intercept."
@@ -21,7 +21,7 @@ const (
 )
 
 var (
-	lockFolders = []string{labFolder + "/articles", labFolder + "/beyond", labFolder + "/judged/"} // have locks, although they are in labFolder
+	lockFolders = []string{labFolder + "/articles", labFolder + "/beyond", JudgedModule + "/"} // have locks, although they are in labFolder
 	libraries   = []string{
 		labFolder + "/internal/simulator/bubble/sync.", ClientLibrary, "github.com/alicebob/", "github.com/yuin/", "github.com/stretchr/", "golang.org/x/",
 	}

@@ -12,7 +12,7 @@ import (
 func TestPrefixesNameExistingFolders(t *testing.T) {
 	for _, prefix := range slices.Concat(lockFolders, libraries, plumbing, []string{guardPackage}) {
 		folder, inLab := strings.CutPrefix(prefix, labFolder)
-		if inLab && folder != "/judged/" { // the judge generates that one
+		if inLab && prefix != JudgedModule+"/" { // the judge generates that one
 			require.DirExists(t, "../../.."+strings.TrimSuffix(folder, "."))
 		}
 	}

@@ -1,8 +1,7 @@
 // Package stacktrace parses the goroutine stacks that the Go runtime prints: Parse for the text of
 // a crash or a dump, Dump for the goroutines of this process, Callers for program counters.
 //
-// owner.go says whose code a frame is: that of a lock, of an application, of the lab or of a library. No other package
-// tells this from the folders of the repository.
+// owner.go says whose code a frame is: that of a lock, of an application, of the lab or of a library.
 package stacktrace
 
 import (

@@ -17,8 +17,8 @@ const placeholder = "\x1f"
 // Joiner is Unicode's word joiner. It has no width, and drawing.Fill never breaks a line next to it.
 const Joiner = '\u2060'
 
-// Protect removes the backticks around inline code and makes the code unbreakable.
-func Protect(text string) string {
+// ProtectCode removes the backticks around inline code and makes the code unbreakable.
+func ProtectCode(text string) string {
 	return pattern.ReplaceAllStringFunc(text, func(code string) string { return join(strings.Trim(code, "`")) })
 }
 
@@ -41,7 +41,7 @@ func join(code string) string {
 	return strings.ReplaceAll(code, " ", placeholder)
 }
 
-// Restore brings back the hidden spaces and removes the joiners.
-func Restore(text string) string {
+// Unprotect brings back the hidden spaces and removes the joiners.
+func Unprotect(text string) string {
 	return strings.NewReplacer(placeholder, " ", string(Joiner), "").Replace(text)
 }

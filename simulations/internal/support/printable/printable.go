@@ -1,7 +1,7 @@
 // Package printable makes text from a lock or a program fit for a terminal: it shortens the text, and shows control
 // characters as text. The judge applies it to every result, and package drawing to every timeline.
 //
-// To keep inline code and paths on one line, call Protect before wrapping a paragraph, and Restore afterwards.
+// To keep inline code and paths on one line, call ProtectCode before wrapping a paragraph, and Unprotect afterwards.
 package printable
 
 import (

@@ -109,10 +109,10 @@ func Write(w *bytes.Buffer, value any, version int) {
 // Encoded is a reply as the server has sent it.
 type Encoded []byte
 
-// Reply is a reply for the program, and for the trace.
+// Reply is a reply of a server, both as it was sent and decoded.
 type Reply struct {
 	Text  Encoded
-	Value any // as in RESP2, so that a trace does not depend on the protocol: nil, int64, string, serverError or []any
+	Value any // as in RESP2, whatever the protocol: nil, int64, string, Error or []any
 }
 
 // Error is an error with which the server has replied.

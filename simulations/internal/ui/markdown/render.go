@@ -70,12 +70,12 @@ func Render(markdown string, c Colours) string {
 		out.WriteString(line + "\n")
 	}
 	flush()
-	return printable.Restore(emptyLines.ReplaceAllString(out.String(), "\n\n"))
+	return printable.Unprotect(emptyLines.ReplaceAllString(out.String(), "\n\n"))
 }
 
 // plainText removes links, emphasis and code marks from a line.
 func plainText(line string) string {
-	line = printable.Protect(line)
+	line = printable.ProtectCode(line)
 	return emphasis.ReplaceAllString(link.ReplaceAllString(line, "$1"), "$1")
 }
 
