@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -121,7 +122,9 @@ func checkAnswers(t *testing.T, all []answer) {
 			require.Contains(t, last.Rule, a.rule)
 			require.Contains(t, strings.Join(strings.Fields(last.Story), " "), a.story)
 			if last.Rule != "" && a.crash == "" {
-				require.Regexp(t, `^contract/\w+\.go:\d+$`, last.Asked)
+				file, _, _ := strings.Cut(last.Asked, ":")
+				require.Regexp(t, `/contract/\w+\.go:\d+$`, last.Asked)
+				require.FileExists(t, filepath.Join(root, "simulations", file))
 			}
 			if !a.isWrong() {
 				require.True(t, judged.Done(), "%+v", last)

@@ -53,7 +53,7 @@ type Finding struct {
 	Group      int    // the Number of an examine.RuleGroup
 	Rules      int    // how many rules have held
 	Rule       string // the rule that does not hold, in one sentence
-	Asked      string // the line that checks it: "contract/common.go:120"
+	Asked      string // the line that checks it, from simulations/: "internal/check/contract/common.go:120"
 	Transcript string // what led to its failure: see contract.Failure
 	Admitted   bool   // TryLock has succeeded wrongly: see contract.Failure
 
