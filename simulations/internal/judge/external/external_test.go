@@ -49,6 +49,11 @@ func requireLikeStage(t *testing.T, p *Program, index int, all ...explorer.Bound
 	}
 }
 
+const (
+	pythonAdapter = "../../../adapters/adapter.py"
+	nodeAdapter   = "../../../adapters/adapter.mjs"
+)
+
 // copyTo copies files into one folder, as a user has them.
 func copyTo(t *testing.T, folder string, files ...string) string {
 	for _, file := range files {
@@ -67,7 +72,7 @@ func TestPython(t *testing.T) {
 // The exceptions of redis-py do not show their message in repr.
 func TestPythonErrorHasItsMessage(t *testing.T) {
 	requireTool(t, "Python with redis-py (pip install redis)", "python3", "-c", "import redis")
-	folder := copyTo(t, t.TempDir(), "adapter.py")
+	folder := copyTo(t, t.TempDir(), pythonAdapter)
 	const lock = "import redis\ndef Lock(client, name):\n    raise redis.ConnectionError('no server\\nis there')\n"
 	require.NoError(t, os.WriteFile(filepath.Join(folder, "lock.py"), []byte(lock), 0o600))
 	program := New("python3 adapter.py", folder)
@@ -80,7 +85,7 @@ func TestPythonErrorHasItsMessage(t *testing.T) {
 // pythonFolder returns a folder with the adapter for Python and a lock.
 func pythonFolder(t *testing.T, lock string) string {
 	requireTool(t, "Python with redis-py (pip install redis)", "python3", "-c", "import redis")
-	return copyTo(t, t.TempDir(), "adapter.py", lock)
+	return copyTo(t, t.TempDir(), pythonAdapter, lock)
 }
 
 // nodeFolder is like pythonFolder. Node.js looks for packages in the folders above a program. NODE_MODULES is one that has
@@ -91,7 +96,7 @@ func nodeFolder(t *testing.T, lock string) string {
 		require.NoError(t, os.Symlink(packages, filepath.Join(folder, "node_modules")))
 	}
 	requireTool(t, "Node.js with node-redis (npm install redis)", "sh", "-c", "cd "+folder+" && node -e 'import(\"redis\")'")
-	return copyTo(t, folder, "adapter.mjs", lock)
+	return copyTo(t, folder, nodeAdapter, lock)
 }
 
 func TestNode(t *testing.T) {
@@ -102,7 +107,7 @@ func TestNode(t *testing.T) {
 func TestSlowProgramInsideOfAnotherLock(t *testing.T) {
 	requireTool(t, "Python with redis-py (pip install redis)", "python3", "-c", "import redis")
 	t.Parallel()
-	p := New("sleep 7; UNLOCK=script python3 adapter.py", copyTo(t, t.TempDir(), "adapter.py", "testdata/lock.py"))
+	p := New("sleep 7; UNLOCK=script python3 adapter.py", copyTo(t, t.TempDir(), pythonAdapter, "testdata/lock.py"))
 	defer p.Close()
 	embedded.InBubble(t, func(t *testing.T, connect func() redis.UniversalClient) {
 		acquired, err := p.Subject().New(connect(), "order").TryLock(t.Context(), time.Second)
