@@ -96,7 +96,7 @@ func TestProgramRunsInEveryFolder(t *testing.T) {
 		{clone, "stage1", 0, "Your turn: locklab exercise1."},
 		{empty, "stage1 more", 0, "stage1_setnx/lock.go"},
 		{filepath.Join(root, "simulations"), "stage1 more", 0, "../stage1_setnx/lock.go"},
-		{filepath.Join(root, "simulations"), "judge drawing", 2, "(docs/judge-your-lock.md)"},
+		{filepath.Join(root, "simulations"), "judge internal/ui/drawing", 2, "(docs/judge-your-lock.md)"},
 		{empty, "judge", 1, "judge needs more arguments: LOCK"},
 		{empty, "judge ./lock", 2, "not judged: there is no folder lock"},
 		{filepath.Join(shop, "internal"), "judge atomic 2 0 0", 0, "\nholds\n"},

@@ -17,6 +17,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
 )
@@ -41,6 +42,9 @@ type finding struct {
 	All, Reduced []string // violations without and with reductions
 }
 
+// A module with this name may import the lab's internal packages, and the simulator treats the packages below it as locks.
+const mutantsModule = stacktrace.JudgedModule
+
 // All mutants are packages of one temporary module, so that the compiler and the linker, which are slower
 // than the explorer, run once.
 func TestExplorerCatchesMutants(t *testing.T) {
@@ -53,7 +57,7 @@ func TestExplorerCatchesMutants(t *testing.T) {
 	imports, calls := "", ""
 	for _, m := range mutants {
 		m.write(t, root, module)
-		imports += fmt.Sprintf("import %s %q\n", m.folder(), "mutants/"+m.folder())
+		imports += fmt.Sprintf("import %s %q\n", m.folder(), mutantsModule+"/"+m.folder())
 		calls += fmt.Sprintf("\texplore(t, %q, %s.New, %#v)\n", m.name, m.folder(), m.bounds)
 	}
 	write(t, module, "mutants_test.go", fmt.Sprintf(suite, imports, calls))
@@ -117,8 +121,8 @@ func explore[L locks.Locker](t *testing.T, name string, lock func(redis.Universa
 // explore runs the test of the temporary module. The compiler does not optimize the mutants, because that
 // would take most of the time.
 func explore(t *testing.T, module string) map[string]finding {
-	goTest := exec.CommandContext(t.Context(), "go", "test", "-count=1", "-vet=off", "-mod=mod",
-		"-gcflags=mutants/...=-N -l -dwarf=false")
+	goTest := exec.CommandContext(t.Context(), "go", "test", "-count=1", "-vet=off", "-mod=mod", "-overlay=overlay.json",
+		"-gcflags="+mutantsModule+"/...=-N -l -dwarf=false")
 	goTest.Dir = module
 	goTest.Env = append(os.Environ(), "GOWORK=off")
 	output, err := goTest.CombinedOutput()
@@ -135,13 +139,18 @@ func explore(t *testing.T, module string) map[string]finding {
 	return found
 }
 
-// writeModule writes a module that requires the lab, and all modules of the lab in the same versions.
+// writeModule writes a module that requires the lab, and all modules of the lab in the same versions. Its overlay
+// compiles export_test.go into the explorer, which Go otherwise does only for the explorer's own tests.
 func writeModule(t *testing.T, module, root string) {
 	goMod := read(t, root, "go.mod")
 	require.Contains(t, goMod, "module redislocklab\n")
-	write(t, module, "go.mod", strings.Replace(goMod, "module redislocklab\n", "module mutants\n", 1)+
+	write(t, module, "go.mod", strings.Replace(goMod, "module redislocklab\n", "module "+mutantsModule+"\n", 1)+
 		"\nrequire redislocklab v0.0.0\n\nreplace redislocklab => "+strconv.Quote(root)+"\n")
 	write(t, module, "go.sum", read(t, root, "go.sum"))
+	here, err := os.Getwd()
+	require.NoError(t, err)
+	write(t, module, "overlay.json", fmt.Sprintf(`{"Replace": {%q: %q}}`,
+		filepath.Join(here, "export.go"), filepath.Join(here, "export_test.go")))
 }
 
 // folder returns the mutant's name as a package name.
