@@ -22,9 +22,8 @@ type Bounds struct {
 	Check    []oracle.Invariant // nil: oracle.Promises of the subject
 	Ignore   []oracle.Invariant // violations of these end their run, but not the exploration
 
-	// OnlyCrashes limits no-orphan to its first half: a crash blocks the lock for one TTL at most. It is set for every
-	// lock without Lock, which need not handle a lost reply.
-	OnlyCrashes bool
+	// ExceptLostReplies keeps a lost reply from counting against no-orphan. It is set for every lock without Lock.
+	ExceptLostReplies bool
 
 	// ExcuseDelays has promises for which a delay of up to one TTL is no violation, so that it cannot hide a worse one.
 	ExcuseDelays []oracle.Invariant
@@ -93,6 +92,6 @@ func (b Bounds) withDefaults(t *testing.T, subject locks.Subject) Bounds {
 	if b.Check == nil {
 		b.Check = oracle.Promises(subject)
 	}
-	b.OnlyCrashes = b.OnlyCrashes || oracle.OnlyCrashes(subject)
+	b.ExceptLostReplies = b.ExceptLostReplies || oracle.ExceptLostReplies(subject)
 	return b
 }

@@ -34,7 +34,7 @@ type execution struct {
 func newExecution(w *world.World, lock preflight.Result, bounds Bounds) *execution {
 	steps := w.ByStep(func(p *world.Process) { program(p, lock, bounds) })
 	x := &execution{Steps: steps, bounds: bounds, lock: lock, countsReplies: w.Counts}
-	if bounds.OnlyCrashes {
+	if bounds.ExceptLostReplies {
 		x.IgnoreLostReplies()
 	}
 	x.ExcuseDelays(bounds.ExcuseDelays)

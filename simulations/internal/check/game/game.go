@@ -6,8 +6,7 @@
 // PROMISES can name a promise that the lock does not make, as in "make play STAGE=3 PROMISES=exclusion".
 //
 // MOVES plays a game without typing, and so do moves on standard input, one in a line. The game omits the faults that are delays.
-// For a lock that cannot wait, no-orphan covers lost replies only if PROMISES names it. After stage 5, the next levels are the
-// locks of the articles.
+// After stage 5, the next levels are the locks of the articles.
 package game
 
 import (

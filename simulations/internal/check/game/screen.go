@@ -123,7 +123,7 @@ func (g *Game) help(s state) string {
 	text += wrap(i18n.Sprintf("This game allows %s. For more, start it with EXPIRIES=2, FAULTS=2 or ACTORS=3.", bounds)) + "\n"
 	for _, promise := range bounds.Check {
 		meaning := promise.Meaning()
-		if promise == oracle.NoOrphan && oracle.OnlyCrashes(g.Levels[s.level]) {
+		if promise == oracle.NoOrphan && oracle.ExceptLostReplies(g.Levels[s.level]) {
 			meaning = i18n.Lookup(oracle.CrashHalf)
 		}
 		text += wrap("- " + string(promise) + i18n.TextIn("label", ": ") + meaning)
@@ -133,7 +133,7 @@ func (g *Game) help(s state) string {
 
 // goalNames returns the names of the promises that the player tries to break.
 func (g *Game) goalNames(s state) []string {
-	return oracle.Names(g.bounds(s).Check, false)
+	return oracle.Names(g.bounds(s).Check)
 }
 
 // list joins words: "A, B and C". last is the text between the last two.

@@ -98,7 +98,7 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 	}
 	text := verdictColumn(r.Verdict) + checkedPromises(subject) + "\n        " +
 		i18n.Sprintf("%s schedules through %s states; none breaks a promise.", schedules, states) + "\n"
-	if oracle.OnlyCrashes(subject) {
+	if oracle.ExceptLostReplies(subject) {
 		text += "\n" + noOrphanMeans() + "\n"
 	}
 	if others := otherPromises(subject); others != "" {

@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/check/game"
+	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
@@ -137,9 +138,9 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 		} {
 			run := explorer.Replay(t, lock, explorer.Bounds{Faults: 1, Check: checked}, "ArA")
 			lockedOut := run.Verdict == verdict.Broken && run.Trace[len(run.Trace)-1].Conflict.Kind == trace.OwnKey
-			names := oracle.Names(checked, oracle.OnlyCrashes(lock))
 			require.False(t, lockedOut, "the selection of promises changes what no-orphan means")
-			require.NotContains(t, names, "no-orphan", "%s, %s", lock.Name, checked)
+			bounds := explorer.Bounds{ExceptLostReplies: oracle.ExceptLostReplies(lock)}
+			require.Contains(t, promiseNames(findings.Finding{Bounds: &bounds}, checked...), "no-orphan (except lost replies)", lock.Name)
 		}
 	}
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
@@ -150,7 +151,7 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 }
 
 func TestStagesBeforeTheFourthOmitTheSecondHalf(t *testing.T) {
-	const secondHalf = `crashes only|half|can wait also|仅限崩溃|部分|还保证`
+	const secondHalf = `except lost replies|half|can wait also|不含响应丢失|部分|还保证`
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		require.NotRegexp(t, secondHalf, lab.run(nil, "explore", "3"))
 		for _, stage := range simulations.Stages()[:3] {

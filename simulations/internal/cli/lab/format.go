@@ -51,13 +51,7 @@ func explain(err error) (text string) {
 	return strings.TrimSuffix(text, "\n")
 }
 
-func list(invariants []oracle.Invariant) string {
-	var names []string
-	for _, i := range invariants {
-		names = append(names, string(i))
-	}
-	return strings.Join(names, ", ")
-}
+func list(invariants []oracle.Invariant) string { return strings.Join(oracle.Names(invariants), ", ") }
 
 // lastEvent describes the event that ends a trace: the one that broke the promise.
 func lastEvent(tr trace.Trace) string {

@@ -110,10 +110,12 @@ func explorations(c conclusion.Conclusion) (text string) {
 
 // promiseNames lists promises as an exploration has checked them.
 func promiseNames(f findings.Finding, promises ...oracle.Invariant) string {
-	names := oracle.Names(promises, f.Bounds.OnlyCrashes)
+	names := oracle.Names(promises)
 	for i, promise := range promises {
 		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
 			names[i] = i18n.Sprintf("%s (apart from delays)", promise)
+		} else if promise == oracle.NoOrphan && f.Bounds.ExceptLostReplies {
+			names[i] = i18n.Text("no-orphan (except lost replies)")
 		}
 	}
 	return strings.Join(names, ", ")

@@ -49,7 +49,7 @@ func Of(j findings.Judged, folder, argument string, selected bool) Conclusion {
 	c.sortFindings()
 	c.withdrawRepetitions()
 	if c.Promises == nil && len(c.Explorations) > 0 {
-		c.Promises, c.OnlyCrashes = c.Explorations[0].Checked, c.Explorations[0].Bounds.OnlyCrashes
+		c.Promises, c.ExceptLostReplies = c.Explorations[0].Checked, c.Explorations[0].Bounds.ExceptLostReplies
 	}
 	c.Violations = c.worstViolations()
 	c.obstacle, c.Reason = c.whyIncomplete()

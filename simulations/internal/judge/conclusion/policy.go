@@ -39,8 +39,10 @@ var policy = map[verdict.Verdict][]struct {
 		// A failover breaks every lock on one server.
 		{none, func(k check) bool { return k.race.OwnServers }},
 
-		// The lock must keep its promises. If it cannot wait, it promises no-orphan only for crashes.
-		{none, func(k check) bool { return k.Invariant == oracle.NoOrphan && k.lock.OnlyCrashes && k.byAnotherFault() }},
+		// The lock must keep its promises. If it cannot wait, the races about lost replies do not count against no-orphan.
+		{none, func(k check) bool {
+			return k.Invariant == oracle.NoOrphan && k.lock.ExceptLostReplies && k.byAnotherFault()
+		}},
 		{violation, func(k check) bool { return k.promises(k.Invariant) }},
 
 		// With PROMISES, nothing else counts.

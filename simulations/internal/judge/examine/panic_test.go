@@ -68,6 +68,6 @@ func TestDeferredCallsOfACrashedProcessDoNotCount(t *testing.T) {
 		l.state = false
 		return err
 	})
-	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, OnlyCrashes: true}
+	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, ExceptLostReplies: true}
 	explorer.Explore(t, subject, bounds).Require(t, verdict.Holds, "")
 }

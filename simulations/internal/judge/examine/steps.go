@@ -39,8 +39,8 @@ type step struct {
 // checklistSteps returns the steps for an exercise.
 func (s *session) checklistSteps() (steps []step) {
 	list := s.Checklist
-	for i := range list.Explorations { // the lock may promise only half of no-orphan, in a replay too
-		list.Explorations[i].OnlyCrashes = oracle.OnlyCrashes(s.subject)
+	for i := range list.Explorations { // a replay needs this too
+		list.Explorations[i].ExceptLostReplies = oracle.ExceptLostReplies(s.subject)
 	}
 	if s.Race+s.Schedule != "" {
 		return []step{s.singleStep(list.Explorations)}

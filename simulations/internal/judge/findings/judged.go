@@ -45,8 +45,8 @@ type Judged struct {
 	// Choice is zero unless the lock is a program.
 	Choice TTLChoice
 
-	// OnlyCrashes: only the first half of the promise no-orphan counts.
-	OnlyCrashes bool
+	// ExceptLostReplies: a lost reply does not count against no-orphan.
+	ExceptLostReplies bool
 
 	// Incomplete: the judge has skipped the remaining steps, because the lock has ended the process.
 	Incomplete bool

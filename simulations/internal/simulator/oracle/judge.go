@@ -43,8 +43,9 @@ type Judge struct {
 	holders []*Holder
 	trace   trace.Trace
 
-	about      []Invariant // a violation of these ends the run; the first is that of the scenario
-	violations []Violation
+	about              []Invariant // a violation of these ends the run; the first is that of the scenario
+	violations         []Violation
+	ignoresLostReplies bool
 
 	owner      *Holder       // the process that owns the key on most servers
 	ownedSince time.Duration // and is running
@@ -84,9 +85,16 @@ func New(key string, start time.Time, slack time.Duration, servers []Redis, abou
 // Watch adds a process that uses the lock.
 func (j *Judge) Watch(h *Holder) { j.holders = append(j.holders, h) }
 
-// IgnoreLostReplies limits NoOrphan to its first half: a crash blocks the lock for one TTL at most. A released lock
-// must not send commands for ever in any case.
-func (j *Judge) IgnoreLostReplies() { j.excused = append(j.excused, NoOrphan) }
+// IgnoreLostReplies lets a key stay until its TTL if its owner never learned of it, or has lost a reply.
+func (j *Judge) IgnoreLostReplies() { j.ignoresLostReplies = true }
+
+// mustRelease reports whether h was told that it holds the lock, and has lost no reply.
+func (j *Judge) mustRelease(h *Holder) bool {
+	had := func(kind trace.Kind) bool {
+		return slices.ContainsFunc(j.trace, func(e trace.Event) bool { return e.Actor == name(h) && e.Kind == kind })
+	}
+	return had(trace.Entered) && !had(trace.ReplyLost)
+}
 
 // ExcuseDelays accepts violations of these promises that only delay a process, by one lease at most.
 func (j *Judge) ExcuseDelays(promises []Invariant, lease time.Duration) {
@@ -101,11 +109,9 @@ var delays = []trace.ConflictKind{
 	trace.OwnKey, trace.NotReleased, trace.WaitTooLong, trace.GaveUpEarly, trace.FalseLoss, trace.NeedlessLoss, trace.ReleaseDenied,
 }
 
-// crashConflicts are the conflicts of the first half of NoOrphan.
-var crashConflicts = []trace.ConflictKind{trace.OutlivesOwner, trace.HeldByDead, trace.NeverExpires}
-
 // IsCrashConflict reports whether a run ends with a lock that outlives a crash for too long.
 func IsCrashConflict(run trace.Trace) bool {
+	crashConflicts := []trace.ConflictKind{trace.OutlivesOwner, trace.HeldByDead, trace.NeverExpires}
 	return len(run) > 0 && slices.Contains(crashConflicts, run[len(run)-1].Conflict.Kind)
 }
 
@@ -113,8 +119,8 @@ func IsCrashConflict(run trace.Trace) bool {
 // the event number against, if that is not 0. Only the first violation of each promise counts.
 func (j *Judge) violate(what Invariant, conflict trace.ConflictKind, h *Holder, against int, text string) {
 	known := slices.ContainsFunc(j.violations, func(v Violation) bool { return v.Invariant == what })
-	excusedDelay := slices.Contains(j.excused, what) && slices.Contains(delays, conflict)
-	if known || excusedDelay {
+	excused := slices.Contains(j.excused, what) || what == NoOrphan && j.ignoresLostReplies && !j.mustRelease(h)
+	if known || excused && slices.Contains(delays, conflict) {
 		return
 	}
 	if conflict != "" && slices.Contains(j.about, what) {

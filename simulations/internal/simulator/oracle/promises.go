@@ -28,7 +28,7 @@ const (
 	Sound Invariant = "sound"
 )
 
-// CrashHalf is the part of NoOrphan that is about crashes. A lock that cannot wait promises only this part.
+// CrashHalf is the part of NoOrphan that is about crashes.
 const CrashHalf = "a crash blocks the lock for one TTL at most."
 
 const lostReplyHalf = "A lock that can wait also promises that a lost reply does not lock out the process that sent the command."
@@ -93,21 +93,16 @@ func leavesLockBehind(run trace.Trace) bool {
 	})
 }
 
-// OnlyCrashes reports whether only the first half of NoOrphan applies to a lock, because it cannot wait.
-func OnlyCrashes(subject locks.Subject) bool {
+// ExceptLostReplies reports whether a lost reply never counts against NoOrphan for a lock, because it cannot wait.
+func ExceptLostReplies(subject locks.Subject) bool {
 	_, waits := subject.Sample().(locks.Waiter)
 	return !waits
 }
 
-// Names returns the names of checked promises in the language of the output. With onlyCrashes, that of NoOrphan says
-// which half is meant.
-func Names(checked []Invariant, onlyCrashes bool) (names []string) {
-	for _, promise := range checked {
-		name := string(promise)
-		if promise == NoOrphan && onlyCrashes {
-			name = i18n.Text("no-orphan (crashes only)")
-		}
-		names = append(names, name)
+// Names returns the names of promises, which are the same in every language.
+func Names(promises []Invariant) (names []string) {
+	for _, promise := range promises {
+		names = append(names, string(promise))
 	}
 	return names
 }

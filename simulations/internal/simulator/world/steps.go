@@ -54,7 +54,7 @@ func (s *Steps) Sleep(then time.Duration) {
 // was local to its process and the keys.
 func (s *Steps) Interactions() int { return s.runtime.Interactions() }
 
-// IgnoreLostReplies limits the promise no-orphan to crashes.
+// IgnoreLostReplies keeps lost replies from counting against no-orphan.
 func (s *Steps) IgnoreLostReplies() { s.judge.IgnoreLostReplies() }
 
 // ExcuseDelays accepts delays of up to one lease for these promises.
