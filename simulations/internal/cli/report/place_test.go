@@ -143,3 +143,15 @@ func TestComparisonsOmitAHandlerThatTheFaultCannotAffect(t *testing.T) {
 	require.Contains(t, offered, "script")
 	require.NotContains(t, offered, "update")
 }
+
+func TestNoPictureShowsBesideTheControls(t *testing.T) {
+	c, file, _ := startLab(t)
+	for _, screen := range []func(){c.useLaptop, c.usePhone} {
+		screen()
+		c.open(file, gcPauseBeside)
+		require.True(t, run[bool](c, `currentView().shown.every(({ element }) => {
+			const picture = element.querySelector('.scrollable').getBoundingClientRect(), bar = byID('controls').getBoundingClientRect();
+			return bar.left <= picture.left && picture.right <= bar.right;
+		})`))
+	}
+}
