@@ -125,7 +125,8 @@ func (c Conclusion) notTested() (sentences []string) {
 	case c.Verdict == verdict.Holds:
 		sentences = append(sentences, i18n.Text("More processes, expiries or faults, and other sequences of calls."))
 	}
-	if c.Verdict == verdict.Holds { // only a pass can be mistaken for a promise
+	onlyDelays := len(c.Violations) > 0 && ConsequenceOf(c.Violations[0]) == Delay
+	if c.Verdict == verdict.Holds || onlyDelays { // only these can be mistaken for a promise
 		sentences = append(sentences, i18n.Text("Errors inside a script, and goroutines or threads sharing one lock object."))
 	}
 	if _, untried := c.sequenceScope(); untried != "" {

@@ -4,11 +4,14 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 )
 
@@ -25,6 +28,30 @@ func TestAPassNamesErrorsInsideAScriptAsNotTested(t *testing.T) {
 	for _, v := range []verdict.Verdict{verdict.Holds, verdict.Broken} {
 		notTested := strings.Join(Conclusion{Verdict: v}.notTested(), " ")
 		require.Equal(t, v == verdict.Holds, strings.Contains(notTested, "inside a script"), v)
+	}
+}
+
+// "None of them leads to two holders" needs the same limits as a pass.
+func TestDelayNamesSharedObjectsAsNotTested(t *testing.T) {
+	c := Conclusion{Verdict: verdict.Broken, Violations: []findings.Finding{unreleased()}}
+	require.Equal(t, Delay, ConsequenceOf(c.Violations[0]))
+	require.Contains(t, strings.Join(c.notTested(), " "), "sharing one lock object")
+}
+
+// Stage 4 teaches what to do after a lost reply, which is never the cause if the lock can't wait.
+func TestUnreleasedKeyNamesALessonOnlyForLostReplies(t *testing.T) {
+	for exceptLostReplies, stage := range map[bool]string{false: "4", true: ""} {
+		c := Conclusion{Judged: findings.Judged{ExceptLostReplies: exceptLostReplies}}
+		require.Equal(t, stage, c.lackedStage(unreleased()))
+	}
+}
+
+// unreleased is an exploration in which a process finishes without releasing its lock.
+func unreleased() findings.Finding {
+	last := trace.Event{Actor: "A", Owner: "A", Ends: time.Second, Conflict: trace.Conflict{Kind: trace.NotReleased}}
+	return findings.Finding{
+		Verdict: verdict.Broken, Invariant: oracle.NoOrphan, Bounds: &explorer.Bounds{},
+		Run: &verdict.Report{Trace: trace.Trace{last}},
 	}
 }
 
