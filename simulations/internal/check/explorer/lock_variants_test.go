@@ -212,7 +212,8 @@ var keyVariants = []lockVariant{
 	{"SET without NX", lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		err := l.Client.Set(ctx, l.Key, l.Token, ttl).Err()
 		return err == nil, err
-	}, Give: func(context.Context, *lock) error { return nil }}, Bounds{}, verdict.Broken, want{conflict: trace.KeyOverwritten, of: "A"}},
+	}, Give: func(context.Context, *lock) error { return nil }}, // which breaks no-orphan even sooner
+		Bounds{Check: []oracle.Invariant{oracle.OwnerOnly}}, verdict.Broken, want{conflict: trace.KeyOverwritten, of: "A"}},
 	{"SET without NX and TTL", lock{Take: func(ctx context.Context, l *lock, _ time.Duration) (bool, error) {
 		err := l.Client.Set(ctx, l.Key, l.Token, 0).Err()
 		return err == nil, err
