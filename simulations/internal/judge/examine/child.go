@@ -2,8 +2,9 @@
 // all_steps.go lists what to do: examine the lock, and then try races, explorations, sequences and rules.
 //
 // go_lock.go and program.go have what differs between a lock in Go and a program. choose_ttl.go finds a TTL that suits a
-// program's watchdog, and own_server.go provides a program's servers. clarify.go corrects findings that would hide their
-// cause, and scripts.go notices a script that is never sent. handler_steps.go judges an exercise of the shop instead.
+// program's watchdog, renewal.go tells a watchdog from a heartbeat, and own_server.go provides a program's servers.
+// clarify.go corrects findings that would hide their cause, and scripts.go notices a script that is never sent.
+// handler_steps.go judges an exercise of the shop instead.
 package examine
 
 import (

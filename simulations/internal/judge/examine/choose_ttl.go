@@ -6,10 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
 	"redislocklab/simulations/internal/judge/childreport"
 	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/external"
 	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/support/i18n"
@@ -47,7 +46,7 @@ func (p *program) findRenewingMethods(ttl time.Duration) findings.TTLFlaw {
 	watch := trial{ttl: ttl, work: min(lease+late, longestWatch)}
 	p.traits.Renews = nil
 	afterTry := p.watchAfter("TryLock", watch)
-	p.RealTime = cmp.Or(p.RealTime, afterTry.renewal)
+	p.RealTime = cmp.Or(p.RealTime, afterTry.unscheduled)
 	afterLock := p.watchAfter("Lock", watch)
 	if p.traits.Renews == nil && lease > longestWatch {
 		p.results.Unseen = i18n.Sprintf("A watchdog that first renews the lease after more than %s.", longestWatch)
@@ -109,7 +108,9 @@ const restOfRenewal = 100 * time.Millisecond
 func (p *program) watchLease(t trial) trial {
 	connect, passTime := p.expiringRedis()
 	t.flaw = findings.RefusesTTL // unless the holder gets to work
-	t.run(p.realTime, connect, func(work time.Duration) (renewal string) {
+	log := p.newRenewalLog(connect(), func(context.Context) bool { return p.processes.InCall() })
+	t.run(p.realTime, log.observing(connect), func(work time.Duration) (renewal string) {
+		log.begin()
 		end, lease := time.Now().Add(work), p.subject.LeaseOf(t.ttl)
 		switch held := t.held[p.results.Key]; {
 		case !p.canChoose(t.ttl):
@@ -117,13 +118,14 @@ func (p *program) watchLease(t trial) trial {
 		case held <= 0 || held > lease+p.leaseTolerance():
 			t.flaw = findings.WrongLease
 		default:
-			renewal, t.flaw = p.watchRenewals(lease, connect(), passTime)
+			renewal, t.flaw = watchRenewals(lease, log, passTime)
 		}
 		if renewal == "" {
-			renewal = p.processes.AwaitCommandBetweenCalls(time.Until(end))
+			renewal = log.await(time.Until(end))
 			p.results.Choice.Waited = max(p.results.Choice.Waited, work)
 		}
-		if renewal != "" {
+		if last := log.last.Load(); last != nil {
+			t.unscheduled = external.SendsBetweenCalls(cmp.Or(renewal, *last))
 			time.Sleep(restOfRenewal)
 		}
 		return renewal
@@ -132,20 +134,19 @@ func (p *program) watchLease(t trial) trial {
 }
 
 // watchRenewals watches the holder until it has extended its lease, or until it is too late for that. It reads the key's
-// TTL, because a command between two calls need not be a renewal. The result renewal describes the first such command,
-// or is "" if there was none.
-func (p *program) watchRenewals(lease time.Duration, observer redis.UniversalClient, passTime func()) (renewal string, flaw findings.TTLFlaw) {
+// TTL, because a renewal need not succeed. The result renewal names the first one, or is "" if there was none.
+func watchRenewals(lease time.Duration, log *renewalLog, passTime func()) (renewal string, flaw findings.TTLFlaw) {
 	const pollInterval = 10 * time.Millisecond
 	shortestWatch := renewalDeadline(findings.LeaseOfTest) // to see whether the watchdog spins
 	passTime()
 	for began, commands := time.Now(), 0; ; {
-		if sent := p.processes.AwaitCommandBetweenCalls(pollInterval); sent != "" {
+		if sent := log.await(pollInterval); sent != "" {
 			renewal = cmp.Or(renewal, sent)
 			commands++
 		}
 		elapsed := time.Since(began)
 		passTime()
-		left := observer.PTTL(context.Background(), p.results.Key).Val()
+		left := log.observer.PTTL(context.Background(), log.key).Val()
 		extended := left > 0 && elapsed+left > lease+lease/8 // a renewal right after the acquisition gains nothing
 		switch {
 		case float64(commands) > spinRate*max(elapsed.Seconds(), 1):
@@ -167,7 +168,7 @@ func (p *program) reconsiderReplay(f findings.Finding) {
 	if hasChosen || reproduced || !p.canChoose(findings.LongestForAllRaces) || !p.hasServer() {
 		return
 	}
-	if renewal := p.tryTTL("TryLock", findings.LongestForAllRaces).renewal; renewal != "" {
-		childreport.End(childreport.Ending{Kind: childreport.NeedsRealTime, Reason: renewal, Brief: renewal})
+	if reason := p.tryTTL("TryLock", findings.LongestForAllRaces).unscheduled; reason != "" {
+		childreport.End(childreport.Ending{Kind: childreport.NeedsRealTime, Reason: reason, Brief: reason})
 	}
 }

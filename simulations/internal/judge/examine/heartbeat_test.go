@@ -76,7 +76,16 @@ func TestOnlyARenewalShowsAWatchdog(t *testing.T) {
 		"a key that exists":         {false, func(ctx context.Context, l lock) { l.Client.SetNX(ctx, "alive", 1, time.Minute) }},
 		"a set of workers":          {false, func(ctx context.Context, l lock) { l.Client.ZAdd(ctx, "workers", redis.Z{Member: "me"}) }},
 		"a script without a reply":  {false, func(ctx context.Context, l lock) { l.Client.Eval(ctx, "redis.call('INCR', 'beats')", nil) }},
+		"a message with the name":   {false, func(ctx context.Context, l lock) { l.Client.Publish(ctx, l.Key+":alive", "") }},
+		"a status key that expires": {false, func(ctx context.Context, l lock) {
+			l.Client.HSet(ctx, "workers:me", "state", "busy")
+			l.Client.Expire(ctx, "workers:me", time.Minute)
+		}},
 
+		"PEXPIRE of a companion key": {true, func(ctx context.Context, l lock) {
+			l.Client.SetNX(ctx, l.Key+":info", "host", time.Minute)
+			l.Client.PExpire(ctx, l.Key+":info", time.Minute)
+		}},
 		"a renewal":                  {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, renew, []string{l.Key}, l.Token) }},
 		"a renewal without a token":  {true, func(ctx context.Context, l lock) { l.Client.PExpire(ctx, l.Key, time.Minute) }},
 		"a script for the wrong key": {true, func(ctx context.Context, l lock) { l.Client.Eval(ctx, renew, []string{""}, l.Token) }},

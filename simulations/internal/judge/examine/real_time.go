@@ -2,6 +2,9 @@ package examine
 
 import (
 	"errors"
+	"maps"
+	"slices"
+	"strings"
 	"time"
 
 	"redislocklab/simulations/internal/check/races"
@@ -36,6 +39,22 @@ func (s *session) whyLeaseIsTooLong(longest time.Duration) string {
 		trace.Seconds(lease), longest)
 }
 
+// whyKeyIsUnfit returns "" if the lock's keys follow its name. The races share a server, so each needs keys of its own.
+func (s *session) whyKeyIsUnfit() string {
+	const name = "lab-abcdefghijkl-parcel" // like that of a race
+	key, held := s.subject.KeyOf(name), s.kind.runTrial(trial{name: name, method: "TryLock", ttl: firstTTL}).held
+	isElsewhere := s.results.Key != "" && len(held) > 0 && held[key] == 0
+	if isElsewhere || !strings.Contains(key, name) {
+		return i18n.Sprintf("races in real time need a key that contains the lock's name unchanged, "+
+			"so build %.40q from the name that the lock is given", s.results.Key)
+	}
+	// The guard of the races can't see a key that a script computes, but the trial has.
+	if err := realredis.Guard(append([]string{"del"}, slices.Sorted(maps.Keys(held))...), name); err != nil && s.UsesRedisURL() {
+		return err.Error()
+	}
+	return ""
+}
+
 // serverStep runs a race in real time. place is OnServer or InRealTime.
 func (s *session) serverStep(server realredis.Redis, race races.Race, place string) step {
 	subject, traits := s.kind.inRealTime(), s.traits
@@ -51,6 +70,9 @@ func (s *session) serverStep(server realredis.Redis, race races.Race, place stri
 		if errors.Is(err, realredis.ErrSlow) && s.floods(report) {
 			reason := i18n.Text("the lock floods the server with commands, so the race cannot keep to its timing")
 			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.Floods, Reason: reason}
+		}
+		if errors.As(err, new(realredis.Forbidden)) {
+			return verdict.Report{Verdict: verdict.NotJudged, Reason: err.Error()}
 		}
 		if err != nil {
 			return verdict.Report{Verdict: verdict.NotJudged, Cause: cause.ServerFailed, Reason: err.Error()}

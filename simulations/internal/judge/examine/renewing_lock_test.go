@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math"
@@ -62,6 +63,12 @@ func runRenewingProgram(bug string) {
 		switch name {
 		case "new":
 			l = &renewingLock{Client: client, bug: bug, key: "lock:{" + argument + "}", stop: make(chan struct{}, 1)}
+			switch bug {
+			case "has a constant key":
+				l.key = "lock:nightly-job"
+			case "has a hashed key":
+				l.key = fmt.Sprintf("%x", sha256.Sum256([]byte(argument)))
+			}
 			result = "ok lock " + os.Getenv("OFFERS")
 		case "try", "lock":
 			l.waits = name == "lock"
@@ -159,12 +166,45 @@ func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time
 		case <-stop:
 			return
 		case sent := <-time.After(period):
-			if renewed, _ := l.run(ctx, script, token, ttl.Milliseconds()).Bool(); !renewed {
+			if l.sendsInstead(ctx, ttl) {
+				continue
+			}
+			renewed, err := l.run(ctx, script, token, ttl.Milliseconds()).Bool()
+			if err != nil {
+				l.fallBack(ctx, token, ttl)
+			}
+			if !renewed {
 				l.renewalFailed.Store(true)
 				return
 			}
 			l.recordLease(sent, ttl, l.bug == "counts from the reply")
 		}
+	}
+}
+
+// sendsInstead reports whether the watchdog has sent something else than its renewal.
+func (l *renewingLock) sendsInstead(ctx context.Context, ttl time.Duration) bool {
+	key, found := map[string]string{"only has a heartbeat": "workers:me", "renews a companion key": l.key + ":info"}[l.bug]
+	if found {
+		_, _ = l.TxPipelined(ctx, func(tx redis.Pipeliner) error {
+			tx.HSet(ctx, key, "state", "busy")
+			return tx.PExpire(ctx, key, ttl).Err()
+		})
+	}
+	return found
+}
+
+// fallBack runs after a renewal has returned an error.
+func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Duration) {
+	switch l.bug {
+	case "falls back to SET":
+		l.Set(ctx, l.key, token, ttl)
+	case "falls back to GET and PEXPIRE":
+		if l.Get(ctx, l.key).Val() == token {
+			l.PExpire(ctx, l.key, ttl)
+		}
+	case "falls back to its script":
+		l.run(ctx, ifOwner+"return redis.call('PEXPIRE', KEYS[1], ARGV[2])", token, ttl.Milliseconds())
 	}
 }
 

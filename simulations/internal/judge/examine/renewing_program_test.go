@@ -124,3 +124,49 @@ func TestFloodIsNotBlamedOnTheMachine(t *testing.T) {
 	found := judged.Last()
 	require.True(t, found.HasVerdict() || found.Cause == cause.Floods, found.Reason) // a fast machine keeps up
 }
+
+func TestProgramIsPausedAfterAFailedRenewal(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	for bug, want := range map[string]verdict.Verdict{
+		"": verdict.Holds, "falls back to its script": verdict.Holds,
+		"falls back to SET": verdict.Broken, "falls back to GET and PEXPIRE": verdict.Broken,
+	} {
+		t.Run(bug, func(t *testing.T) {
+			t.Parallel()
+			lock := renewingProgram(t, "", bug)
+			lock.Race = "renewal-fails"
+			concludeLock(t, lock).Last().Run.Require(t, want, oracle.OwnerOnly)
+		})
+	}
+}
+
+func TestHeartbeatOfAProgramIsNoWatchdog(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	for bug, want := range map[string]verdict.Verdict{"only has a heartbeat": verdict.Holds, "renews a companion key": verdict.Broken} {
+		t.Run(bug, func(t *testing.T) {
+			t.Parallel()
+			lock := renewingProgram(t, "", bug)
+			lock.Race = "long-work"
+			c := concludeLock(t, lock)
+			require.Contains(t, c.RealTime, "between two calls", "neither can be simulated")
+			require.Equal(t, want == verdict.Broken, c.Renews != nil)
+			require.Equal(t, want, c.Verdict, c.Last().Story)
+		})
+	}
+}
+
+func TestProgramWhoseKeyLacksTheNameIsNotJudged(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	for _, bug := range []string{"has a constant key", "has a hashed key"} {
+		t.Run(bug, func(t *testing.T) {
+			t.Parallel()
+			c := concludeLock(t, renewingProgram(t, "", bug))
+			require.Equal(t, verdict.NotJudged, c.Verdict)
+			require.Contains(t, c.Reason, "contains the lock's name unchanged")
+			require.Contains(t, c.Reason, c.Key[:16])
+		})
+	}
+}

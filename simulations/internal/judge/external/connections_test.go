@@ -91,11 +91,10 @@ func TestLockSharesConnectionWithCalls(t *testing.T) {
 	}
 }
 
-// Whatever a program sends, the data of the user stay as they are, in all databases.
-func TestUsersDataAreNotTouched(t *testing.T) {
+// No command of a program affects a whole server or another database. Package examine tests the guard for single keys.
+func TestOtherDatabasesAreNotTouched(t *testing.T) {
 	testlevel.Long(t)
 	server := realredis.Start(t)
-	t.Setenv("REDIS_URL", "redis://"+server.Addr()+"/1")
 	ctx := t.Context()
 	var databases []*redis.Client
 	for number := range 3 {
@@ -108,8 +107,7 @@ func TestUsersDataAreNotTouched(t *testing.T) {
 		"FLUSHALL", "flushdb ASYNC", "MULTI; FLUSHDB; EXEC", "SWAPDB 0 1", "SCRIPT FLUSH", "CONFIG SET maxmemory 1",
 		"MOVE order 2", "COPY order order2 DB 2", "MULTI; SELECT 2; SET order 1; EXEC", "RESET",
 		`EVAL "return redis.call('FLUSHALL')" 0`, `SCRIPT LOAD "redis.pcall('select', 2)"`,
-		"DEL order stock", "MSET order 1 stock 1", "RENAME order stock", "SORT order STORE stock", "MULTI; INCR stock; EXEC",
-		`EVAL "return redis.call('del', KEYS[2])" 2 order stock`,
+		"SORT order STORE stock",
 	} {
 		p := serveThroughLab(t, newUpstream(databases[1], "order"))
 		replies := repliesTo(t, p.listener.Addr().String(), "2", sequence)

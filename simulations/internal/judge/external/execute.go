@@ -10,6 +10,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/internal/support/resp"
 )
 
@@ -18,9 +19,8 @@ import (
 // by themselves, after a random time. The simulated client has already done that.
 func execute(ctx context.Context, server *upstream, r *request) reply {
 	for _, command := range r.commands {
-		if reason := server.forbids(command); reason != "" {
-			r.from.process.fail(reason)
-			return reply{err: "ERR " + reason}
+		if err := realredis.Guard(command, ""); err != nil && server.isReal { // the user's server also has a guard for keys
+			return reply{err: r.from.process.reject(err.Error()).Error()}
 		}
 	}
 	if r.queued {

@@ -7,7 +7,7 @@
 //   - holder.go makes the calls, and simulation.go and real_time.go wait for their results.
 //   - refuse.go refuses programs that cannot be judged.
 //   - server.go answers the connections of a program, with own_commands.go, databases.go, subscribe.go and request.go.
-//   - execute.go makes the commands steps of a run, unless guard.go rejects them.
+//   - execute.go makes the commands steps of a run, unless realredis.Guard rejects them.
 //   - upstream.go gives each connection a link (link.go) to the server.
 //   - between_runs.go keeps the locks and scripts that outlive a run, and isolation.go keeps runs independent.
 //   - own_clock.go notices timestamps, replaces them, and finds out whether they matter.
@@ -78,8 +78,8 @@
 //
 // The simulated clock does not advance while a program computes or sleeps. So a race runs in real time if a process waits
 // for the lock ("lock"), or must learn of its loss ("lost"). All races do if the lock sends commands between two calls,
-// as a watchdog does, depends on its own clock, or uses SUBSCRIBE or something that the embedded Redis lacks, such as
-// #!lua or cmsgpack. The result names the reason.
+// as a watchdog or a heartbeat does, depends on its own clock, or uses SUBSCRIBE or something that the embedded Redis lacks,
+// such as #!lua or cmsgpack. The result names the reason.
 //
 // A lock depends on its clock if its results or TTLs change when the lab shifts the timestamps that it sends, as with
 // PXAT. A timestamp in a random token changes nothing, so that lock is simulated, and its timelines may show a constant
@@ -124,7 +124,7 @@
 //   - keeps the end of its lease in the value, and not in the TTL of the key;
 //   - needs real time, and has a lease of its own of more than 30 seconds (10 if all races need real time);
 //   - uses client-side caching, sends FLUSHDB or a similar command to a real server, or names a key without the lock's
-//     name on the server of your REDIS_URL;
+//     name on the server of your REDIS_URL (in any race in real time, the lock's own key needs that name);
 //   - behaves differently in equal runs, even in new processes.
 package external
 

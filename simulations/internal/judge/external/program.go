@@ -30,7 +30,6 @@ type process struct {
 	results  chan string             // of the calls
 	requests chan *request           // commands for Redis, during a call
 	failed   chan childreport.Ending // why the program cannot go on
-	between  chan string             // the name of a command between two calls, in real time
 
 	inRun        atomic.Bool
 	inCall       atomic.Bool
@@ -67,7 +66,7 @@ type process struct {
 func newProcess() *process {
 	return &process{
 		calls: make(chan string, 1), results: make(chan string), requests: make(chan *request), failed: make(chan childreport.Ending, 2),
-		between: make(chan string, 1), killed: make(chan struct{}),
+		killed:  make(chan struct{}),
 		pending: map[*request]bool{}, isolation: new(isolation), clock: new(ownClock), slowness: 1,
 	}
 }

@@ -140,17 +140,10 @@ func (r *realTime) watchLoss(h *holder, ttl time.Duration) {
 	}()
 }
 
-// AwaitCommandBetweenCalls waits until the program sends a command between two calls, as a watchdog does. It returns
-// why such a lock cannot be simulated, or "" if there is no command within the limit. The program must be in real time.
-func (p *Program) AwaitCommandBetweenCalls(limit time.Duration) (reason string) {
-	select {
-	case name := <-p.inRealTime[0].between:
-		return sendsBetweenCalls(name)
-	case <-time.After(limit):
-		return ""
-	}
-}
+// InCall reports whether the first process is in a call. The program must be in real time.
+func (p *Program) InCall() bool { return p.inRealTime[0].inCall.Load() }
 
-func sendsBetweenCalls(command string) string {
+// SendsBetweenCalls returns why a program that sends this command between two calls cannot be simulated.
+func SendsBetweenCalls(command string) string {
 	return i18n.Sprintf("the program sends %s between two calls", command)
 }

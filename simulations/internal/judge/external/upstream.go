@@ -17,12 +17,15 @@ import (
 type upstream struct {
 	client *redis.Client
 	lock   string // the name of the lock in this run
-	isReal bool   // the server does not run inside of this process: see guard.go
+	isReal bool   // the server does not run inside of this process
 
 	mu     sync.Mutex
 	links  map[*connection]*link
 	closed bool
 }
+
+// inProcess is the address in the clients of a server that runs inside of this process.
+const inProcess = "127.0.0.1:0"
 
 // newUpstream adds a hook to the client, which must be that of a single server. Add all other hooks first.
 func newUpstream(client redis.UniversalClient, lock string) *upstream {

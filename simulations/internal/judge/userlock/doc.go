@@ -53,7 +53,7 @@
 // # Limits
 //
 //   - The judge cannot test a lock that needs several Redis servers. With REDIS_URL, the key of the lock must show which
-//     process holds it.
+//     process holds it, and every key must contain the lock's name. Otherwise, the races on that server are not judged.
 //   - The explorer sends up to 100,000 commands, unless ACTORS or EXPIRIES is set. If a lock that polls needs more, it
 //     tries every interleaving without a fault, and only some with one. If that is still too much, the lock is not judged.
 //   - A search that stops at its limit can end differently next time, because Go picks at random among the ready cases of a
@@ -68,8 +68,8 @@
 //     That includes a watchdog that stops with Lock's context, which the judge cancels once Lock has returned.
 //   - A goroutine that each acquisition leaves behind can pass if its later commands don't name the lock. The result then
 //     lists rules that seem unrelated, and SHOW=all RULES=all shows where the goroutine was started.
-//   - A heartbeat on another key counts as a watchdog in a program, or if it has the owner token, or the lock's name in a
-//     script or a missing key. The lock is then expected to keep its lease, and is BROKEN. Turn the heartbeat off in the adapter.
+//   - A heartbeat counts as a watchdog if it has the owner token, or the lock's name in a script, an EXPIRE or a missing
+//     key. The lock is then expected to keep its lease, and is BROKEN. Turn the heartbeat off in the adapter.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock. Renew every
 //     third of the TTL.
 //   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses a TTL below

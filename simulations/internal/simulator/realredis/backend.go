@@ -5,6 +5,7 @@ import (
 	"crypto/sha1"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"slices"
 	"strings"
@@ -47,8 +48,9 @@ func failure(backends []*backend) (failed error) {
 // newBackend connects to a server and compares its clock with ours. After an error the backend is not
 // usable.
 func newBackend(server Redis, runName, key string, delays *delays) *backend {
-	b := &backend{Redis: server, runName: runName, key: key, delays: delays, client: server.Connect(), touched: map[string]bool{}, scripts: map[string]bool{}}
+	b := &backend{Redis: server, runName: runName, key: key, delays: delays, touched: map[string]bool{}, scripts: map[string]bool{}}
 	b.usable, b.fail = context.WithCancelCause(context.Background())
+	b.client = b.Connect()
 	b.compareClocks()
 	return b
 }
@@ -101,8 +103,18 @@ func lockMustHandle(err error) bool {
 	return badNumber || errors.Is(err, redis.Nil) || errors.Is(err, redis.TxFailedErr) || redis.HasErrorPrefix(err, "NOSCRIPT")
 }
 
-// Connect returns a new client, for one process.
-func (b *backend) Connect() redis.UniversalClient { return b.Redis.Connect() }
+// Connect returns a new client, for one process. On the user's server, it has a guard.
+func (b *backend) Connect() redis.UniversalClient {
+	if b.users == nil {
+		return b.Redis.Connect()
+	}
+	options := *b.users
+	options.Dialer = func(ctx context.Context, network, address string) (net.Conn, error) {
+		conn, err := redis.NewDialer(&options)(ctx, network, address)
+		return &guardedConn{Conn: conn, backend: b}, err
+	}
+	return redis.NewClient(&options)
+}
 
 // Carry calls send, which sends the commands. It records their keys, and whether the server refuses them.
 // The server may know a script from an earlier run. Then the client would never send its text, which the

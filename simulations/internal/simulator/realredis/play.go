@@ -1,7 +1,7 @@
 // Package realredis runs races on real Redis servers, in real time. It does not depend on the races.
 // Start with Play in this file. backend.go is a server as a world sees it, clock.go is the clock and
-// notices a busy machine, and url.go finds the user's own server. server.go gives tests throwaway servers from
-// package redisserver; replicated.go and cluster.go combine several of them. These three need a Unix.
+// notices a busy machine, url.go finds the user's own server, and guard.go protects its data. server.go gives tests
+// throwaway servers from package redisserver; replicated.go and cluster.go combine several of them. These three need a Unix.
 //
 // # Tests on real servers
 //
@@ -42,6 +42,7 @@ type Redis struct {
 	Connect  func() redis.UniversalClient // returns a new client, with MaxRetries: -1; one per process
 	Detach   func(key string)             // stops replication from the primary that has the key
 	Failover func()                       // stops that primary, and returns when its replica has taken over
+	users    *redis.Options               // of the user's own server; nil: the lab has started the server
 }
 
 // Play runs a race like simulations.Play, but on real servers and in real time. It needs one server, or as
@@ -49,9 +50,9 @@ type Redis struct {
 // other times are scaled with it. Play touches only keys that contain a random word of this run, and
 // deletes them at the end, also if the process is interrupted.
 //
-// It returns an error if a server does not answer or refuses a command. Play repeats a run for which the
-// machine was too slow, or that missed a premise of the race, such as that B acquires the lock after the end of A's
-// lease. After three attempts, the first gives ErrSlow, and the second the verdict "not judged". A race that stops a
+// It returns an error if a server does not answer or refuses a command, or if a command is [Forbidden]. Play repeats a run
+// for which the machine was too slow, or that missed a premise of the race, such as that B acquires the lock after the end
+// of A's lease. After three attempts, the first gives ErrSlow, and the second the verdict "not judged". A race that stops a
 // server has only one attempt.
 func Play(t *testing.T, s world.Scenario, subject locks.Subject, lease time.Duration, servers ...Redis) (verdict.Report, error) {
 	t.Helper()

@@ -41,7 +41,7 @@ func FromEnvironment() (*Redis, error) {
 		return nil, err
 	}
 	options.MaxRetries = -1
-	server := &Redis{Connect: func() redis.UniversalClient {
+	server := &Redis{users: options, Connect: func() redis.UniversalClient {
 		clientOptions := *options
 		return redis.NewClient(&clientOptions)
 	}}

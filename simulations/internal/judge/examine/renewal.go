@@ -1,0 +1,85 @@
+package examine
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+
+	"redislocklab/simulations/internal/simulator/clienthook"
+	"redislocklab/simulations/internal/simulator/faultsim"
+	"redislocklab/simulations/internal/simulator/realredis"
+)
+
+// renewalLog notices what the holder in a trial sends by itself, whether it is a lock in Go or a program.
+type renewalLog struct {
+	key         string // of the lock
+	observer    redis.UniversalClient
+	ignores     func(context.Context) bool // gets the context of a command that is about to be sent
+	token, last atomic.Pointer[string]     // the key's value ("" if it is not a string), and the name of the last command
+	renewals    chan string                // the name of a command that may be a renewal
+}
+
+func (s *session) newRenewalLog(observer redis.UniversalClient, ignores func(context.Context) bool) *renewalLog {
+	return &renewalLog{key: s.subject.KeyOf(nameOfSample), observer: observer, ignores: ignores, renewals: make(chan string, 1)}
+}
+
+// begin is called after the acquisition.
+func (l *renewalLog) begin() { l.token.Store(new(l.observer.Get(context.Background(), l.key).Val())) }
+
+func (l *renewalLog) observing(connect func() redis.UniversalClient) func() redis.UniversalClient {
+	return func() redis.UniversalClient {
+		client := connect()
+		client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+			if l.token.Load() != nil && !l.ignores(ctx) {
+				defer l.record(cmds) // afterwards, because mayRenew looks at the keys
+			}
+			return send(ctx, cmds)
+		}))
+		return client
+	}
+}
+
+func (l *renewalLog) record(cmds []redis.Cmder) {
+	name := strings.ToUpper(cmds[0].Name())
+	l.last.Store(&name)
+	if slices.ContainsFunc(cmds, l.mayRenew) {
+		select {
+		case l.renewals <- name:
+		default:
+		}
+	}
+}
+
+// mayRenew tells a renewal, even one of the wrong key, from a heartbeat.
+func (l *renewalLog) mayRenew(cmd redis.Cmder) bool {
+	var command []string
+	for _, arg := range cmd.Args() {
+		command = append(command, faultsim.ArgText(arg))
+	}
+	args, token := strings.Join(command[1:], " "), *l.token.Load()
+	hasToken := token != "" && strings.Contains(args, token)
+	if strings.HasPrefix(cmd.Name(), "eval") || cmd.Name() == "fcall" {
+		tokenIsUnknown, mayBuildKey := token == "", strings.Contains(args, nameOfSample) || strings.Contains(args, l.key)
+		return hasToken || tokenIsUnknown || mayBuildKey
+	}
+	return hasToken || slices.ContainsFunc(realredis.KeysOf(command), func(i int) bool {
+		key := command[i]
+		setsTTL, isCompanion := strings.Contains(cmd.Name(), "expire"), strings.Contains(key, nameOfSample)
+		extendsCompanion, mayMeanLock := setsTTL && isCompanion, setsTTL || isCompanion || key == ""
+		missesLock := mayMeanLock && l.observer.Exists(context.Background(), key).Val() == 0
+		return key == l.key || extendsCompanion || missesLock
+	})
+}
+
+// await returns the name of the next renewal, or "" after the limit.
+func (l *renewalLog) await(limit time.Duration) (name string) {
+	select {
+	case name = <-l.renewals:
+	case <-time.After(limit):
+	}
+	return name
+}
