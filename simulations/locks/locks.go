@@ -67,10 +67,10 @@ type Subject struct {
 	Counts bool
 }
 
-// Admission is for a lock that the judge watches by trying whether a new process could acquire it.
+// Admission is for a lock that the oracle watches by trying whether a new process could acquire it.
 type Admission struct {
 	ExtraLease time.Duration // how much later than its TTL a lease may end; negative: it ends earlier
-	Known      sync.Map      // what the judge has tried already
+	Known      sync.Map      // what the oracle has tried already
 }
 
 // Servers returns the number of Redis servers that the lock needs.

@@ -56,7 +56,7 @@
 //  2. Package search takes up to 64 of the cheapest paths from the frontier, so that the simplest violation is reported:
 //     the one with the fewest faults, then the fewest context switches, and then the fewest steps.
 //  3. workers.go executes them in parallel, each with its own Redis and clock. run.go replays a path, and continues with
-//     unexplored steps. After each step (execution.go), the judge checks the promises, and state.go computes the new state.
+//     unexplored steps. After each step (execution.go), the oracle checks the promises, and state.go computes the new state.
 //  4. The new states and transitions are added to the graph, and every unexplored step to the frontier.
 //  5. If the frontier is empty, the lock holds. If every path in it costs more than a known violation, replay.go returns
 //     the timeline of that violation.
@@ -123,7 +123,7 @@
 //   - Commands with which processes interact without a key: PUBLISH, PUBSUB, CLIENT and INFO.
 //   - Every step while a process waits in Redis (BLPOP) or is between WATCH and EXEC, because the step may wake that
 //     process or make its transaction fail.
-//   - A step after which no step is enabled, unless a run has already ended in that state. The judge has to check what is
+//   - A step after which no step is enabled, unless a run has already ended in that state. The oracle has to check what is
 //     left one lease later.
 //
 // # When a run does not repeat

@@ -181,9 +181,9 @@ func (x *execution) step(step string) {
 	}
 }
 
-// observe lets the judge look at the world, and updates the view.
+// observe lets the oracle look at the world, and updates the view.
 func (x *execution) observe() {
-	x.Judge()
+	x.CheckStep()
 	x.view = x.View()
 }
 

@@ -137,7 +137,7 @@ func TestReductionsWithWatchAndWritesThatChangeNothing(t *testing.T) {
 	}
 }
 
-// If the key shows the owner, the judge comes to the same verdict without looking at the key.
+// If the key shows the owner, the oracle comes to the same verdict without looking at the key.
 func TestAdmissionAgreesWithKey(t *testing.T) {
 	for _, stage := range testedStages() {
 		byKey := Explore(t, stage, Bounds{})
@@ -149,8 +149,8 @@ func TestAdmissionAgreesWithKey(t *testing.T) {
 	}
 }
 
-// The judge's own attempts to acquire the lock start a watchdog, too. It ends when Redis says that the lock was released.
-func TestAttemptsOfTheJudgeLeaveNothingBehind(t *testing.T) {
+// The oracle's own attempts to acquire the lock start a watchdog, too. It ends when Redis says that the lock was released.
+func TestAttemptsOfTheOracleLeaveNothingBehind(t *testing.T) {
 	testlevel.Long(t)
 	subject := lock{Take: func(ctx context.Context, l *lock, ttl time.Duration) (bool, error) {
 		n, err := l.Attempt(ctx, ttl)

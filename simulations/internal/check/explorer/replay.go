@@ -139,7 +139,7 @@ func (x *execution) replay(steps string) (Position, error) {
 		return Position{}, fmt.Errorf("%w\n%s", err, schedule.MayBeOutdated())
 	}
 	if !x.any(canStep) && x.view.LateRequests == 0 {
-		x.JudgeEnd(ttl)
+		x.CheckEnd(ttl)
 		x.view = x.View()
 	}
 	at := Position{Report: verdict.Of(x.World), World: x.view, Expiries: x.expiriesUsed, Faults: x.faultsUsed}

@@ -88,7 +88,7 @@ func (e *explorer) exploreFrom(x *execution, item frontierItem, r *result) {
 		finished = x.finished()
 		t := transition{state: e.state(x), local: x.local && e.cacheTransitions, timePassed: x.lastProcess == "", choices: x.choices()}
 		if len(t.choices) == 0 {
-			r.resumedAfterEnd = x.JudgeEnd(ttl) || r.resumedAfterEnd
+			r.resumedAfterEnd = x.CheckEnd(ttl) || r.resumedAfterEnd
 			if x.Broken() == nil {
 				r.transitions = append(r.transitions, t)
 			}
@@ -121,7 +121,7 @@ func (e *explorer) state(x *execution) state {
 	switch {
 	case !e.mergeStates:
 		return state{shared: digestOf([]byte(x.schedule))}
-	case e.findAll: // the judge reports only the first violation of each promise
+	case e.findAll: // the oracle reports only the first violation of each promise
 		return x.state(promises(x.Violations()))
 	}
 	return x.state(nil)

@@ -107,7 +107,7 @@ func (x *execution) runPCT(random *rand.Rand, depth, steps int) {
 	for nth := 0; x.Broken() == nil; nth++ {
 		enabled := x.enabled()
 		if len(enabled) == 0 {
-			x.JudgeEnd(ttl)
+			x.CheckEnd(ttl)
 			break
 		}
 		next := x.highest(enabled, priority)

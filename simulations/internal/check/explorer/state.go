@@ -23,7 +23,7 @@ func digestOf(text []byte) digest {
 // state is all that decides how a run continues. The package comment says why each part is necessary, and
 // what is left out.
 type state struct {
-	shared                   digest // what Redis holds, and what the judge knows about the lock
+	shared                   digest // what Redis holds, and what the oracle knows about the lock
 	owner                    int8   // -1: the lock is free
 	leased                   bool   // the lock has a TTL
 	expiriesUsed, faultsUsed int8
@@ -32,7 +32,7 @@ type state struct {
 	history                  [world.MostActors]digest // what only this process knows
 }
 
-// publicState is the part of a process's state that matters to the judge, and to the choice of steps.
+// publicState is the part of a process's state that matters to the oracle, and to the choice of steps.
 type publicState struct {
 	notStarted, terminated, dead bool          // terminated: it is dead, or its program has ended
 	deadFor                      time.Duration // if it still owns the lock

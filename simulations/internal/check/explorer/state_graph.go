@@ -53,7 +53,7 @@ func StateGraph(t *testing.T, subject locks.Subject, bounds Bounds) []GraphState
 			}
 			next = GraphStep{Step: step, Takes: x.view.Now - began}
 			if len(x.enabled()) == 0 && x.Broken() == nil {
-				x.JudgeEnd(ttl)
+				x.CheckEnd(ttl)
 			}
 			for _, e := range verdict.Of(w).Trace[before:] {
 				e.At -= began

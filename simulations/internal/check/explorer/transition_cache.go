@@ -36,7 +36,7 @@ func (s state) transitionKey(step string) digest {
 			text = append(text, bit(p.inside && !p.paused), bit(p.givesBack))
 		}
 		if i != process && p.waits {
-			otherWaits = true // the judge measures how long a lock is free for a waiter
+			otherWaits = true // the oracle measures how long a lock is free for a waiter
 		}
 	}
 	return digestOf(append(text, bit(otherWaits)))

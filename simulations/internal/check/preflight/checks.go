@@ -193,7 +193,7 @@ func (c *checks) unsound(why cause.Cause, text string) {
 	report := verdict.Of(c.World)
 	if undecided {
 		report.Cause = why
-		// The judge repeats this event at every step of advanceWhile, and it explains nothing here.
+		// The oracle repeats this event at every step of advanceWhile, and it explains nothing here.
 		report.Trace = slices.DeleteFunc(slices.Clone(report.Trace), func(e trace.Event) bool { return e.Kind == trace.StillFree })
 	}
 	c.seen.decide(report)

@@ -15,7 +15,7 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// hookGuard is a redis.Limiter that finds commands that bypass the simulation's hook. The judge can neither see such a
+// hookGuard is a redis.Limiter that finds commands that bypass the simulation's hook. The oracle can neither see such a
 // command nor inject a fault into it, so any verdict could be wrong.
 type hookGuard struct {
 	bypassedAt atomic.Pointer[string] // the lock's line that sent the first such command

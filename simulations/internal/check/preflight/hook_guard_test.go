@@ -72,7 +72,7 @@ func copyKeepsHooks(t *testing.T) (keeps bool) {
 	return keeps
 }
 
-// commandsSeen counts the commands that the judge sees in a run that reaches every place of withExtra.
+// commandsSeen counts the commands that the oracle sees in a run that reaches every place of withExtra.
 func commandsSeen(t *testing.T, subject locks.Subject) int {
 	everyPlace := world.Scenario{About: oracle.OwnerOnly, Story: func(w *world.World) {
 		w.A.TryLock(world.TTL)
@@ -83,7 +83,7 @@ func commandsSeen(t *testing.T, subject locks.Subject) int {
 	return simulations.Play(t, everyPlace, subject).Trace.Commands()
 }
 
-// The judge must either see a copied client's command or refuse the lock. make check-new-client tests the first case.
+// The oracle must either see a copied client's command or refuse the lock. make check-new-client tests the first case.
 func TestCommandThatBypassesTheHookIsRefused(t *testing.T) {
 	keepsHooks, withoutExtra := copyKeepsHooks(t), commandsSeen(t, subjectWithExtra("", nil))
 	ctx := context.Background()

@@ -108,7 +108,7 @@ func (r run) granted(lease time.Duration) time.Duration {
 // it lets a renewal at half the TTL return before a timer with that margin fires. After a slow request has succeeded, a
 // watchdog that counts from the send has that delay to spare, which keeps a busy machine from causing a false alarm.
 func (r run) slowDown(a *world.Actor, lease time.Duration) {
-	// Without this, a renewal could reach Redis just as the lease expires, and the judge would see the expiry before a timer
+	// Without this, a renewal could reach Redis just as the lease expires, and the oracle would see the expiry before a timer
 	// without a margin has fired.
 	const tieBreak = time.Microsecond
 	a.SlowDown(r.granted(lease)/6 - tieBreak)

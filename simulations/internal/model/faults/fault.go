@@ -56,7 +56,7 @@ type Event struct {
 	Waits  bool   // a timeline draws the process as waiting
 
 	Unanswered bool    // the process cannot know whether Redis has executed its command
-	Excuses    Excuses // what the judge must not hold against the lock afterwards
+	Excuses    Excuses // what the oracle must not hold against the lock afterwards
 }
 
 // Excuses is a set of things that no lock can prevent after an event.

@@ -8,7 +8,7 @@
 //  1. In list.go, append an ID, a constant of the type Kinds, a value in All, and a trace.Kind if the event is new. Choose a
 //     letter that no fault has, and that is none of a, b, d, f, i, m, p, t, v, w and x, which have other meanings in a schedule.
 //     Set Excuses to what no lock can prevent after the event. If Redis refuses the command of Unlock, for example, the key
-//     stays, and without KeyLeft the judge would blame the lock.
+//     stays, and without KeyLeft the oracle would blame the lock.
 //  2. Inject the fault in faultsim/hook.go. roundTrip.run has the phases of a command in order, and takeFault reports whether
 //     the fault is due. Record the event with Record. If Redis does not execute the command, also add it to the history of the
 //     process, as requestLost does; otherwise, the explorer merges states that are different. If the client gets an error, set

@@ -15,7 +15,7 @@ import (
 	"redislocklab/simulations/internal/ui/drawing"
 )
 
-// leaseAfter is the lease that the judge has seen on a server after an event.
+// leaseAfter is the lease that the oracle has seen on a server after an event.
 func leaseAfter(e trace.Event, node string) trace.Lease {
 	if node == "" {
 		return e.Nodes[0]

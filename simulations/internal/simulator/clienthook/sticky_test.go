@@ -246,7 +246,7 @@ func TestTxIgnoresACancelledContext(t *testing.T) {
 		return program(ctx, client)
 	}, 1)
 	require.Equal(t, want, got)
-	require.Equal(t, strings.Count(want, "+"), requests, "the judge must see every command")
+	require.Equal(t, strings.Count(want, "+"), requests, "the oracle must see every command")
 
 	require.Equal(t, []string{want}, explore(t, faults.KindSlowReply, func(ctx context.Context, client *redis.Client) string {
 		return program(ctx, client)

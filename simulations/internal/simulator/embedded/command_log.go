@@ -18,7 +18,7 @@ import (
 	"redislocklab/simulations/internal/simulator/bubble"
 )
 
-// commandLog records what the judge and the explorer must know about the commands of a server and of its
+// commandLog records what the oracle and the explorer must know about the commands of a server and of its
 // scripts, because the data does not show it.
 type commandLog struct {
 	mu           sync.Mutex

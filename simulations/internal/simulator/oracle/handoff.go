@@ -20,39 +20,39 @@ type freeTime struct {
 // checkHandoff reports a lock that stays free too long while a process waits for it, whether that process
 // sleeps or tries again and again. A process that is about to send a command may be the waiter that was
 // woken: then nothing is wrong yet.
-func (j *Judge) checkHandoff() {
+func (o *Oracle) checkHandoff() {
 	waiting, blocked, sending := false, false, false
-	for _, h := range j.holders {
-		sends := h.Stopped || j.Driver.Hesitates(h)
+	for _, h := range o.holders {
+		sends := h.Stopped || o.Driver.Hesitates(h)
 		sending = sending || sends
 		if h.Waits && !h.Far {
 			waiting = true
 			blocked = blocked || !sends
 		}
 	}
-	now := j.clock()
-	if j.free.counts {
-		j.free.total += now - j.free.checked
+	now := o.clock()
+	if o.free.counts {
+		o.free.total += now - o.free.checked
 	}
-	j.free.checked = now
-	if j.owner != nil || j.blockedByCrash() {
-		j.free.total, j.free.counts = 0, false
+	o.free.checked = now
+	if o.owner != nil || o.blockedByCrash() {
+		o.free.total, o.free.counts = 0, false
 		return
 	}
-	if j.free.total >= j.maxFree {
-		j.Record(nil, trace.Event{Kind: trace.StillFree})
-		text := i18n.Sprintf("the lock was free for %s while a process waited for it", trace.Seconds(j.free.total))
-		if j.admission != nil && !j.admission().Free {
-			text = i18n.Sprintf("no process has held the lock for %s, but the waiter does not acquire it", trace.Seconds(j.free.total))
+	if o.free.total >= o.maxFree {
+		o.Record(nil, trace.Event{Kind: trace.StillFree})
+		text := i18n.Sprintf("the lock was free for %s while a process waited for it", trace.Seconds(o.free.total))
+		if o.admission != nil && !o.admission().Free {
+			text = i18n.Sprintf("no process has held the lock for %s, but the waiter does not acquire it", trace.Seconds(o.free.total))
 		}
-		j.violate(BoundedWait, trace.FreeTooLong, nil, j.ownerSince(nil), text)
+		o.violate(BoundedWait, trace.FreeTooLong, nil, o.ownerSince(nil), text)
 	}
 	if !waiting {
-		j.free.total = 0
+		o.free.total = 0
 	}
-	j.free.counts = blocked && !sending
+	o.free.counts = blocked && !sending
 }
 
 // WakeUpLost reports that the waiter h crashed before it sent a command. The wake-up may have been for it,
 // and is lost then: the others may wait until its lease would have ended.
-func (j *Judge) WakeUpLost(h *Holder) { j.maxFree = h.TTL + Promptly }
+func (o *Oracle) WakeUpLost(h *Holder) { o.maxFree = h.TTL + Promptly }

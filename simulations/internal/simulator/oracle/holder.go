@@ -2,7 +2,7 @@ package oracle
 
 import "time"
 
-// Holder is a process as the judge sees it. Only the judge changes the fields marked *. The others are
+// Holder is a process as the oracle sees it. Only the oracle changes the fields marked *. The others are
 // also changed by package world, which calls the lock. The scheduler neither reads nor writes them.
 type Holder struct {
 	Name string

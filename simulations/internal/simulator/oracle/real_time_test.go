@@ -23,22 +23,22 @@ func (r *leasedKey) set(value string) {
 	}
 }
 
-// commandNearExpiry lets B send a command 2 ms before A's lease expires. When the judge reads the key again, it has the value.
-func commandNearExpiry(slack, takes time.Duration, value string) *oracle.Judge {
+// commandNearExpiry lets B send a command 2 ms before A's lease expires. When the oracle reads the key again, it has the value.
+func commandNearExpiry(slack, takes time.Duration, value string) *oracle.Oracle {
 	redis, a, b := &leasedKey{}, &oracle.Holder{Name: "A", TTL: lease}, &oracle.Holder{Name: "B", TTL: lease}
-	j := oracle.New("lock", time.Now(), slack, []oracle.Redis{redis}, []oracle.Invariant{oracle.OwnerOnly})
-	j.Driver = idle{}
-	j.Watch(a)
-	j.Watch(b)
+	o := oracle.New("lock", time.Now(), slack, []oracle.Redis{redis}, []oracle.Invariant{oracle.OwnerOnly})
+	o.Driver = idle{}
+	o.Watch(a)
+	o.Watch(b)
 	redis.set("A's")
-	j.Executed(a, trace.Event{Kind: trace.Carried})
+	o.Executed(a, trace.Event{Kind: trace.Carried})
 	time.Sleep(lease - 2*time.Millisecond)
-	j.Observe(nil)
+	o.Observe(nil)
 	time.Sleep(takes)
 	redis.set(value)
-	j.Executed(b, trace.Event{Kind: trace.Carried})
-	j.End()
-	return j
+	o.Executed(b, trace.Event{Kind: trace.Carried})
+	o.End()
+	return o
 }
 
 func TestALeaseCanExpireDuringACommandInRealTime(t *testing.T) {
@@ -54,20 +54,20 @@ func TestALeaseCanExpireDuringACommandInRealTime(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				j := commandNearExpiry(realTime, 3*time.Millisecond, test.value)
-				require.Empty(t, j.Violations())
+				o := commandNearExpiry(realTime, 3*time.Millisecond, test.value)
+				require.Empty(t, o.Violations())
 				var timeline []string
-				for _, e := range j.Trace()[1:] {
+				for _, e := range o.Trace()[1:] {
 					timeline = append(timeline, e.Actor+" "+string(e.Kind)+": "+e.Owner)
 				}
 				require.Equal(t, test.timeline, timeline)
 
-				for why, j := range map[string]*oracle.Judge{
+				for why, o := range map[string]*oracle.Oracle{
 					"the lease had not expired":     commandNearExpiry(realTime, time.Millisecond, test.value),
 					"a simulation sees each expiry": commandNearExpiry(simulated, 3*time.Millisecond, test.value),
 				} {
-					require.NotNil(t, j.Broken(), why)
-					require.Equal(t, test.conflict, j.Trace()[1].Conflict.Kind, why)
+					require.NotNil(t, o.Broken(), why)
+					require.Equal(t, test.conflict, o.Trace()[1].Conflict.Kind, why)
 				}
 			})
 		})
@@ -76,31 +76,31 @@ func TestALeaseCanExpireDuringACommandInRealTime(t *testing.T) {
 
 func TestAHoldersOwnCommandIsNotTakenForARelease(t *testing.T) {
 	for name, test := range map[string]struct {
-		unlock func(*oracle.Judge, *oracle.Holder) // nil: the command is a renewal
+		unlock func(*oracle.Oracle, *oracle.Holder) // nil: the command is a renewal
 	}{
 		"a late renewal":       {},
-		"Unlock came in time":  {(*oracle.Judge).Unlocked},
-		"Unlock came too late": {(*oracle.Judge).UnlockFailed},
+		"Unlock came in time":  {(*oracle.Oracle).Unlocked},
+		"Unlock came too late": {(*oracle.Oracle).UnlockFailed},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			redis, a := &leasedKey{}, &oracle.Holder{Name: "A", TTL: lease}
-			j := oracle.New("lock", time.Now(), 100*time.Millisecond, []oracle.Redis{redis}, nil)
-			j.Driver = idle{}
-			j.Watch(a)
+			o := oracle.New("lock", time.Now(), 100*time.Millisecond, []oracle.Redis{redis}, nil)
+			o.Driver = idle{}
+			o.Watch(a)
 			redis.set("A's")
-			j.Executed(a, trace.Event{Kind: trace.Carried})
-			j.Acquired(a)
+			o.Executed(a, trace.Event{Kind: trace.Carried})
+			o.Acquired(a)
 			a.Inside = test.unlock == nil
 			time.Sleep(lease + time.Millisecond)
 			redis.set("")
-			j.Executed(a, trace.Event{Kind: trace.Carried})
-			j.Observe(nil)
-			require.True(t, j.Trace().Has(trace.LeaseEnded), name)
+			o.Executed(a, trace.Event{Kind: trace.Carried})
+			o.Observe(nil)
+			require.True(t, o.Trace().Has(trace.LeaseEnded), name)
 			if test.unlock != nil {
-				test.unlock(j, a)
-				require.Empty(t, j.Violations(), name)
+				test.unlock(o, a)
+				require.Empty(t, o.Violations(), name)
 			} else {
-				require.Equal(t, oracle.Told, j.Violations()[0].Invariant, "the holder is still working")
+				require.Equal(t, oracle.Told, o.Violations()[0].Invariant, "the holder is still working")
 			}
 		})
 	}

@@ -9,7 +9,7 @@ import (
 	"redislocklab/simulations/internal/model/trace"
 )
 
-// Redis is a server as the judge reads it.
+// Redis is a server as the oracle reads it.
 type Redis interface {
 	// Look returns what a key holds; nil if there is no such key.
 	Look(key string) *Held

@@ -11,67 +11,67 @@ import (
 	"redislocklab/simulations/internal/support/i18n"
 )
 
-// What follows can be judged only where each step is chosen, as by the explorer: there it is known what
+// What follows can be checked only where each step is chosen, as by the explorer: there it is known what
 // a process is about to do.
 
-// Step judges the state after a step. ready reports whether a process has a step to take, over whether
+// Step checks the state after a step. ready reports whether a process has a step to take, over whether
 // its program has ended.
-func (j *Judge) Step(ready, over func(*Holder) bool) {
-	j.checkHandoff()
-	if j.owner == nil || j.leftBehind() {
+func (o *Oracle) Step(ready, over func(*Holder) bool) {
+	o.checkHandoff()
+	if o.owner == nil || o.leftBehind() {
 		return
 	}
-	switch h := j.owner; {
+	switch h := o.owner; {
 	case h.Dead:
-		if j.LeaseEnd() == 0 || j.LeaseEnd() > h.Died+h.TTL+j.extraLease {
-			j.violate(NoOrphan, trace.OutlivesOwner, h, j.ownerSince(h), j.blocksFor(h))
+		if o.LeaseEnd() == 0 || o.LeaseEnd() > h.Died+h.TTL+o.extraLease {
+			o.violate(NoOrphan, trace.OutlivesOwner, h, o.ownerSince(h), o.blocksFor(h))
 		}
 	case h.Inside || h.LostOne || ready(h): // it may still release the lock, or learn that it has it
 	case over(h):
-		j.violate(NoOrphan, trace.NotReleased, h, j.ownerSince(h), i18n.Sprintf("%s finished without releasing its lock", h.Name))
-	case h.Waits && j.clock()-j.ownedSince > Promptly:
-		j.violate(NoOrphan, trace.OwnKey, h, j.ownerSince(h), i18n.Sprintf("%s is locked out by its own key", h.Name))
+		o.violate(NoOrphan, trace.NotReleased, h, o.ownerSince(h), i18n.Sprintf("%s finished without releasing its lock", h.Name))
+	case h.Waits && o.clock()-o.ownedSince > Promptly:
+		o.violate(NoOrphan, trace.OwnKey, h, o.ownerSince(h), i18n.Sprintf("%s is locked out by its own key", h.Name))
 	}
 }
 
 // blocksFor says how long the lock of h, which has crashed, blocks other processes.
-func (j *Judge) blocksFor(h *Holder) string {
+func (o *Oracle) blocksFor(h *Holder) string {
 	switch {
-	case j.LeaseEnd() == 0 && j.admission != nil:
+	case o.LeaseEnd() == 0 && o.admission != nil:
 		return i18n.Sprintf("%s crashed, and its lock is still not free after its TTL of %s", h.Name, trace.Seconds(h.TTL))
-	case j.LeaseEnd() == 0:
+	case o.LeaseEnd() == 0:
 		return i18n.Sprintf("%s crashed, and its lock never expires", h.Name)
 	}
-	return i18n.Sprintf("%s crashed, and its lock stays for %s although its TTL was %s", h.Name, trace.Seconds(j.LeaseEnd()-h.Died), trace.Seconds(h.TTL))
+	return i18n.Sprintf("%s crashed, and its lock stays for %s although its TTL was %s", h.Name, trace.Seconds(o.LeaseEnd()-h.Died), trace.Seconds(h.TTL))
 }
 
 // NextCheck is when Step must be called again, if nothing happens until then; 0: it need not be.
-func (j *Judge) NextCheck() time.Duration {
-	if next := j.ownedSince + Promptly + time.Millisecond; j.owner != nil && j.owner.Waits && next > j.clock() {
+func (o *Oracle) NextCheck() time.Duration {
+	if next := o.ownedSince + Promptly + time.Millisecond; o.owner != nil && o.owner.Waits && next > o.clock() {
 		return next
 	}
 	return 0
 }
 
 // Endless ends a run that does not end by itself, although no promise says that it must.
-func (j *Judge) Endless() {
-	for _, h := range j.holders {
-		if h.Waits && j.clock() > h.BudgetEnd {
-			j.Require(BoundedWait)
-			j.stillWaiting(h)
+func (o *Oracle) Endless() {
+	for _, h := range o.holders {
+		if h.Waits && o.clock() > h.BudgetEnd {
+			o.Require(BoundedWait)
+			o.stillWaiting(h)
 			return
 		}
 	}
-	j.Require(Sound)
-	if driver, ok := j.Driver.(hangFinder); ok && j.Broken() == nil {
+	o.Require(Sound)
+	if driver, ok := o.Driver.(hangFinder); ok && o.Broken() == nil {
 		if h, method := driver.HangingCall(); h != nil {
-			at := max(j.last().At, j.clock().Truncate(time.Second)) // a timeline has no room for "613.333s"
-			j.recordAt(at, h, trace.Event{Kind: trace.Busy, Call: method})
-			j.violate(Sound, trace.EndlessCall, h, 0, i18n.Sprintf("%s's %s never returns", h.Name, method))
+			at := max(o.last().At, o.clock().Truncate(time.Second)) // a timeline has no room for "613.333s"
+			o.recordAt(at, h, trace.Event{Kind: trace.Busy, Call: method})
+			o.violate(Sound, trace.EndlessCall, h, 0, i18n.Sprintf("%s's %s never returns", h.Name, method))
 			return
 		}
 	}
-	j.violate(Sound, trace.EndlessCall, nil, 0, i18n.Text("a call never returns or never stops sending commands"))
+	o.violate(Sound, trace.EndlessCall, nil, 0, i18n.Text("a call never returns or never stops sending commands"))
 }
 
 // hangFinder is a Driver that can tell which call keeps a run from ending. h is nil if it does not know.
@@ -80,43 +80,43 @@ type hangFinder interface {
 }
 
 // NotReleased reports that all programs have ended, and a TTL has passed since. The lock must be free.
-func (j *Judge) NotReleased() {
-	if h := j.owner; h != nil {
-		j.violate(NoOrphan, trace.NeverExpires, h, j.ownerSince(h), i18n.Sprintf("%s finished, and its lock outlives its TTL", h.Name))
-	} else if j.admission != nil && !j.admission().Free {
-		j.violate(NoOrphan, trace.NeverExpires, nil, 0, i18n.Text("no process holds the lock, yet none can acquire it"))
+func (o *Oracle) NotReleased() {
+	if h := o.owner; h != nil {
+		o.violate(NoOrphan, trace.NeverExpires, h, o.ownerSince(h), i18n.Sprintf("%s finished, and its lock outlives its TTL", h.Name))
+	} else if o.admission != nil && !o.admission().Free {
+		o.violate(NoOrphan, trace.NeverExpires, nil, 0, i18n.Text("no process holds the lock, yet none can acquire it"))
 	}
 }
 
 // StillSends reports that the program of h has ended, and its lock has a command to send.
-func (j *Judge) StillSends(h *Holder) {
-	j.violate(NoOrphan, trace.SendsAfterEnd, h, 0, i18n.Sprintf("%s finished, but its lock still sends commands", h.Name))
+func (o *Oracle) StillSends(h *Holder) {
+	o.violate(NoOrphan, trace.SendsAfterEnd, h, 0, i18n.Sprintf("%s finished, but its lock still sends commands", h.Name))
 }
 
-// State is what the judge knows and Redis does not hold, as text: two judges with the same State decide
+// State is what the oracle knows and Redis does not hold, as text: two oracles with the same State decide
 // alike from then on. writers are the processes that may still write to the resource.
-func (j *Judge) State(writers []*Holder) string {
+func (o *Oracle) State(writers []*Holder) string {
 	ago := func(at time.Duration) time.Duration {
 		if at < 0 {
 			return -1
 		}
-		return j.clock() - at
+		return o.clock() - at
 	}
 	owned := time.Duration(-1)
-	if j.owner != nil && j.owner.Waits {
-		owned = j.ownedSince
+	if o.owner != nil && o.owner.Waits {
+		owned = o.ownedSince
 	}
-	text := fmt.Sprintln("owner", name(j.owner), ago(owned), "free", j.free.total, j.maxFree, "written", j.lastWriter > 0)
-	if j.owner != nil && j.lateEpoch == j.epoch {
+	text := fmt.Sprintln("owner", name(o.owner), ago(owned), "free", o.free.total, o.maxFree, "written", o.lastWriter > 0)
+	if o.owner != nil && o.lateEpoch == o.epoch {
 		text += "left behind\n"
 	}
-	if j.admission != nil {
-		text += j.admissionState()
+	if o.admission != nil {
+		text += o.admissionState()
 	}
 	slices.SortFunc(writers, func(h, other *Holder) int { return cmp.Or(h.Epoch-other.Epoch, strings.Compare(h.Name, other.Name)) })
 	for _, h := range writers { // in the order of their acquisitions
 		if h.Epoch > 0 {
-			text += fmt.Sprintln(h.Name, cmp.Compare(h.Epoch, j.lastWriter))
+			text += fmt.Sprintln(h.Name, cmp.Compare(h.Epoch, o.lastWriter))
 		}
 	}
 	return text

@@ -21,7 +21,7 @@ type Actor struct {
 	process *faultsim.Process
 	lock    locks.Locker
 	ctx     context.Context // ends when the process does
-	holder  oracle.Holder   // what the judge knows of the process
+	holder  oracle.Holder   // what the oracle knows of the process
 
 	pausedUntil  time.Duration // the end of its last pause
 	sentLate     time.Duration // when it last sent a command whose context had ended during a pause
@@ -41,7 +41,7 @@ func newActor(w *World, subject locks.Subject) *Actor {
 		w.t.Fatalf("Redis does not answer: %v", err)
 	}
 	a := &Actor{Name: p.Name, world: w, process: p, ctx: p.Context(), holder: oracle.Holder{Name: p.Name}}
-	w.judge.Watch(&a.holder)
+	w.oracle.Watch(&a.holder)
 	a.lock = subject.Holder(p.Clients, w.lockName)
 	p.Ready()
 	return a
@@ -141,7 +141,7 @@ func (a *Actor) logCall(method string, call func() (result string)) {
 
 // hangingMethod returns the method in which the process hangs, or "". When an endless run is stopped, a call may be open
 // by chance, so it counts only if it has taken far longer than any call needs. Lock may take long, and the
-// judge compares it with its timeout instead.
+// oracle compares it with its timeout instead.
 func (a *Actor) hangingMethod() string {
 	const tooLong = 3 * TTL
 	a.world.callsMu.Lock()

@@ -16,12 +16,12 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// The calls of a lock. Each reports to the judge what the lock returned.
+// The calls of a lock. Each reports to the oracle what the lock returned.
 
 func (a *Actor) tryLock(t *faultsim.RunToken, ttl time.Duration) error {
 	a.holder.TTL = a.world.clock.leaseOf(ttl)
 	a.attemptBegan = a.world.now()
-	a.world.judge.BeginAcquire(&a.holder)
+	a.world.oracle.BeginAcquire(&a.holder)
 	var taken bool
 	var err error
 	a.runLock(t, "TryLock", func() string {
@@ -34,7 +34,7 @@ func (a *Actor) tryLock(t *faultsim.RunToken, ttl time.Duration) error {
 	case err != nil:
 		a.recordError("TryLock", err)
 	default:
-		a.world.judge.Refused(&a.holder)
+		a.world.oracle.Refused(&a.holder)
 	}
 	return err
 }
@@ -52,7 +52,7 @@ func (a *Actor) waitLock(t *faultsim.RunToken, ttl, timeLimit time.Duration) err
 	a.process.Unanswered, a.lateCommands = false, 0
 	a.holder.TTL, a.holder.Waits, a.holder.BudgetEnd = a.world.clock.leaseOf(ttl), true, since+timeLimit
 	a.attemptBegan = since
-	a.world.judge.BeginAcquire(&a.holder)
+	a.world.oracle.BeginAcquire(&a.holder)
 	var err error
 	a.runLock(t, "Lock", func() string {
 		err = a.lock.(locks.Waiter).Lock(ctx, ttl)
@@ -64,11 +64,11 @@ func (a *Actor) waitLock(t *faultsim.RunToken, ttl, timeLimit time.Duration) err
 	} else {
 		a.recordError("Lock", err)
 		if !a.process.Unanswered && !a.holder.Far {
-			a.world.judge.GaveUp(&a.holder, since, timeLimit)
+			a.world.oracle.GaveUp(&a.holder, since, timeLimit)
 		}
 	}
 	a.excuseDelay(since, err)
-	a.world.judge.WaitEnded(&a.holder, since, timeLimit)
+	a.world.oracle.WaitEnded(&a.holder, since, timeLimit)
 	return err
 }
 
@@ -101,8 +101,8 @@ func (a *Actor) unlock(t *faultsim.RunToken, ctx context.Context) error {
 	})
 	switch {
 	case err == nil:
-		a.world.judge.Unlocked(&a.holder)
-	case !sent && a.world.judge.HasFailed(&a.holder, "Unlock"): // the program repeats the call, and learns nothing new
+		a.world.oracle.Unlocked(&a.holder)
+	case !sent && a.world.oracle.HasFailed(&a.holder, "Unlock"): // the program repeats the call, and learns nothing new
 	case ctx.Err() != nil && !sent && a.process.Unanswered: // the client has refused to send the command
 		a.recordError(trace.UnlockWithEndedContext, err)
 	case ctx.Err() != nil && !sent && errors.Is(err, ctx.Err()):
@@ -110,7 +110,7 @@ func (a *Actor) unlock(t *faultsim.RunToken, ctx context.Context) error {
 	default:
 		a.recordError("Unlock", err)
 		if sent && !a.process.Unanswered {
-			a.world.judge.UnlockFailed(&a.holder)
+			a.world.oracle.UnlockFailed(&a.holder)
 		}
 	}
 	return err
@@ -124,7 +124,7 @@ func (a *Actor) runLock(t *faultsim.RunToken, method string, call func() (result
 	a.logCall(method, call)
 	t.YieldReturn()
 	sent = a.process.StepsTaken() > before
-	a.world.judge.Returned(&a.holder, sent)
+	a.world.oracle.Returned(&a.holder, sent)
 	return sent
 }
 
@@ -139,10 +139,10 @@ func (a *Actor) enter() {
 	}
 	if held != nil && held.Err() != nil {
 		a.process.AddToHistory(a.world.now(), "", "told")
-		a.world.judge.AcquiredAndTold(&a.holder, !a.hasPendingCommand(), causeOfLoss(held))
+		a.world.oracle.AcquiredAndTold(&a.holder, !a.hasPendingCommand(), causeOfLoss(held))
 		return
 	}
-	a.world.judge.Acquired(&a.holder)
+	a.world.oracle.Acquired(&a.holder)
 	if f, ok := a.lock.(locks.Fencer); ok {
 		a.holder.Fence, a.holder.Fences = f.FencingToken(), true
 	}
@@ -165,7 +165,7 @@ func (a *Actor) watchLoss(held context.Context, epoch int) {
 	t.Yield("told")
 	if a.holder.Inside && a.holder.Epoch == epoch {
 		a.process.AddToHistory(a.world.now(), "", "told")
-		a.world.judge.LossReported(&a.holder, !a.hasPendingCommand(), causeOfLoss(held))
+		a.world.oracle.LossReported(&a.holder, !a.hasPendingCommand(), causeOfLoss(held))
 	}
 }
 
@@ -182,7 +182,7 @@ func (a *Actor) write(t *faultsim.RunToken) {
 	if a.holder.Inside {
 		t.YieldStep(Write, "")
 		a.process.AddToHistory(a.world.now(), "", "write") // the process acts differently before and after it
-		a.world.judge.Writes(&a.holder)
+		a.world.oracle.Writes(&a.holder)
 	}
 }
 

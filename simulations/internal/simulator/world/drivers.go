@@ -17,7 +17,7 @@ type driver interface {
 	faultsim.Driver
 }
 
-func (w *World) setDriver(d driver) { w.runtime.Driver, w.judge.Driver = d, d }
+func (w *World) setDriver(d driver) { w.runtime.Driver, w.oracle.Driver = d, d }
 
 // baseDriver has the decisions that both drivers share.
 type baseDriver struct{ world *World }
@@ -28,7 +28,7 @@ func (d baseDriver) ReplyDelay(p *faultsim.Process, sent time.Duration) time.Dur
 	return d.world.actorOf(p).loopDelay(sent)
 }
 
-// AttemptBegan tells the judge from when a lease may count, however late the commands reach Redis: from the call of TryLock
+// AttemptBegan tells the oracle from when a lease may count, however late the commands reach Redis: from the call of TryLock
 // or Lock. Waiting must not shorten the lease, so Lock begins a new attempt after each wait. This depends only on the history
 // of the process, because the explorer compares states by that.
 func (d baseDriver) AttemptBegan(h *oracle.Holder) time.Duration {
@@ -66,7 +66,7 @@ func (d stepsDriver) AutoResume(step *faultsim.Step) bool {
 // ReplyTimeout is zero: the connection breaks at once, so that lost replies take no time.
 func (stepsDriver) ReplyTimeout(redis.Cmder) time.Duration { return 0 }
 
-// HangingCall tells the judge which call keeps the run from ending. h is nil if none is known to.
+// HangingCall tells the oracle which call keeps the run from ending. h is nil if none is known to.
 func (d stepsDriver) HangingCall() (h *oracle.Holder, method string) {
 	for _, a := range d.world.actors {
 		if method := a.hangingMethod(); method != "" {

@@ -19,13 +19,13 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 	for _, a := range actors {
 		holders = append(holders, &a.holder)
 	}
-	for i := 0; i < 5 && !slices.Contains(holders, w.judge.Owner()) && w.mayChangeOwner(actors); i++ {
+	for i := 0; i < 5 && !slices.Contains(holders, w.oracle.Owner()) && w.mayChangeOwner(actors); i++ {
 		w.Advance(time.Second)
 	}
-	if owner := w.judge.MustOwn(holders...); owner != nil {
+	if owner := w.oracle.MustOwn(holders...); owner != nil {
 		return actors[slices.Index(holders, owner)]
 	}
-	other, run := w.judge.Owner(), w.Trace()
+	other, run := w.oracle.Owner(), w.Trace()
 	ownerIsFar := other != nil && other.Far
 	if !run.HasFault() && !run.Has(trace.Stopped) && !ownerIsFar {
 		w.abandon(i18n.Text("a process does not hold the lock when the race needs it to"))
@@ -36,7 +36,7 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 
 // mayChangeOwner reports whether a slow call may still release the lock, or acquire it for one of these processes.
 func (w *World) mayChangeOwner(actors []*Actor) bool {
-	if owner := w.judge.Owner(); owner != nil {
+	if owner := w.oracle.Owner(); owner != nil {
 		return slices.ContainsFunc(w.actors, func(a *Actor) bool { return &a.holder == owner && a.isSlow() })
 	}
 	return slices.ContainsFunc(actors, (*Actor).isSlow)
@@ -49,20 +49,20 @@ func (a *Actor) isSlow() bool {
 
 // MustKeep breaks a promise if the process does not hold its lock any more. All faults so far must be such that a lock
 // can compensate for them.
-func (w *World) MustKeep(a *Actor) { w.judge.MustKeep(&a.holder) }
+func (w *World) MustKeep(a *Actor) { w.oracle.MustKeep(&a.holder) }
 
 // MustExpire breaks a promise if the lock of a process that has crashed lasts much longer than TTL. It reads the end of
 // the lease, so no time passes.
-func (w *World) MustExpire(a *Actor) { w.judge.MustExpire(&a.holder, w.clock.Scaled(TTL+time.Second)) }
+func (w *World) MustExpire(a *Actor) { w.oracle.MustExpire(&a.holder, w.clock.Scaled(TTL+time.Second)) }
 
 // MustRest watches a process for two leases after its Unlock, while no other process acts. It breaks a promise if the key
 // comes back, or if the process still sends commands for the lock during the second lease.
 func (w *World) MustRest(a *Actor) {
 	for range 10 {
 		w.Advance(TTL / 10)
-		if w.judge.Owner() != nil {
+		if w.oracle.Owner() != nil {
 			w.Advance(TTL + 2*time.Second) // to see whether the key stays
-			w.judge.CameBack(&a.holder)
+			w.oracle.CameBack(&a.holder)
 			return
 		}
 	}
@@ -70,20 +70,20 @@ func (w *World) MustRest(a *Actor) {
 	before := len(w.Trace())
 	w.Advance(TTL)
 	if faultsim.SendsForLock(w.Trace()[before:], w.lockName, w.labelToken(w.lockKey)) { // a trace takes a hashed key for a token
-		w.judge.StillSends(&a.holder)
+		w.oracle.StillSends(&a.holder)
 	}
 }
 
 // MustBecomeFree breaks a promise unless the lock becomes free within three leases. No process may still use it.
 func (w *World) MustBecomeFree() {
-	for i := 0; i < 30 && w.judge.Owner() != nil; i++ {
+	for i := 0; i < 30 && w.oracle.Owner() != nil; i++ {
 		w.Advance(TTL / 10)
 	}
-	w.judge.NotReleased()
+	w.oracle.NotReleased()
 }
 
 // Check lets a violation of another promise end the run, too.
-func (w *World) Check(promise oracle.Invariant) { w.judge.Require(promise) }
+func (w *World) Check(promise oracle.Invariant) { w.oracle.Require(promise) }
 
 // ExcuseWakeUp allows the waiter to miss a wake-up, and to notice a free lock only one lease later.
-func (w *World) ExcuseWakeUp(a *Actor) { w.judge.WakeUpLost(&a.holder) }
+func (w *World) ExcuseWakeUp(a *Actor) { w.oracle.WakeUpLost(&a.holder) }

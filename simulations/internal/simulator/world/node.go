@@ -43,7 +43,7 @@ type Node struct {
 
 // Detach stops the replication: the node's replica receives no more writes.
 func (n *Node) Detach() {
-	n.world.judge.Record(nil, trace.Event{Kind: trace.Detached, Node: n.name})
+	n.world.oracle.Record(nil, trace.Event{Kind: trace.Detached, Node: n.name})
 	n.Redis.Detach()
 }
 
@@ -61,11 +61,11 @@ func (n *Node) JumpClock(d time.Duration) {
 	n.applyFault(trace.Event{Kind: trace.ClockJumped, Jump: d}, func() { n.Redis.JumpClock(n.world.clock.Scaled(d)) })
 }
 
-// applyFault changes the server, and has the judge check what that leaves of the lock.
+// applyFault changes the server, and has the oracle check what that leaves of the lock.
 func (n *Node) applyFault(event trace.Event, fault func()) {
-	n.world.judge.Observe(nil)
+	n.world.oracle.Observe(nil)
 	fault()
 	n.world.runtime.WaitUntilIdle() // clients notice that their connection is closed
 	event.Node = n.name
-	n.world.judge.ServerFault(n.index, event)
+	n.world.oracle.ServerFault(n.index, event)
 }

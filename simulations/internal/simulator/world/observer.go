@@ -8,7 +8,7 @@ import (
 	"redislocklab/simulations/internal/simulator/faultsim"
 )
 
-// observer tells the judge what the runtime reports, and what that means for the holder of a lock.
+// observer tells the oracle what the runtime reports, and what that means for the holder of a lock.
 type observer struct{ *World }
 
 func (w *World) actorOf(p *faultsim.Process) *Actor { return w.actors[p.Index] }
@@ -24,15 +24,15 @@ func (o observer) Record(p *faultsim.Process, e trace.Event) {
 		}
 	case trace.WentOn:
 		h.Stopped, a.pausedUntil = false, o.now()
-		o.judge.Resumed(h)
+		o.oracle.Resumed(h)
 	}
 	if e.Kind != trace.ReplyLost || !p.Disconnected() { // a client notices a broken connection at once
 		o.excuse(a, faults.EventOf(e.Kind).Excuses)
 	}
-	o.judge.Record(h, e)
+	o.oracle.Record(h, e)
 }
 
-// excuse tells the judge what the lock of an actor cannot prevent after a fault.
+// excuse tells the oracle what the lock of an actor cannot prevent after a fault.
 func (o observer) excuse(a *Actor, excuses faults.Excuses) {
 	if excuses.Has(faults.KeyLeft) {
 		a.holder.LostOne = true
@@ -42,12 +42,12 @@ func (o observer) excuse(a *Actor, excuses faults.Excuses) {
 	}
 	if excuses.Has(faults.LateReturn) {
 		a.sentLate = o.now()
-		o.judge.Resumed(&a.holder)
+		o.oracle.Resumed(&a.holder)
 	}
 }
 
 func (o observer) RecordEarlier(at time.Duration, p *faultsim.Process, e trace.Event) {
-	o.judge.RecordSubscription(at, &o.actorOf(p).holder, e)
+	o.oracle.RecordSubscription(at, &o.actorOf(p).holder, e)
 }
 
 func (o observer) Departs(p *faultsim.Process, step *faultsim.Step) {
@@ -57,7 +57,7 @@ func (o observer) Departs(p *faultsim.Process, step *faultsim.Step) {
 	}
 	if !step.TimedOut && now-step.Since > faultsim.DefaultReadTimeout { // see deadline
 		a.pausedUntil = now
-		o.judge.ShowPause(&a.holder, step.Since)
+		o.oracle.ShowPause(&a.holder, step.Since)
 	}
 	a.holder.Delayed = now > step.Since+o.clock.Slack() || p.Far() || p.LosesRequest()
 	if step.Context.Err() != nil { // the client nearly always refuses to send it, so the lock may return late
@@ -71,7 +71,7 @@ func (o observer) Departs(p *faultsim.Process, step *faultsim.Step) {
 func (o observer) Sends(p *faultsim.Process, e trace.Event) func() {
 	a := o.actorOf(p)
 	a.checkLeaseAtCall()
-	return o.judge.Sends(&a.holder, e)
+	return o.oracle.Sends(&a.holder, e)
 }
 
 func (o observer) Executed(p *faultsim.Process, e trace.Event) {
@@ -79,12 +79,12 @@ func (o observer) Executed(p *faultsim.Process, e trace.Event) {
 	if p.InCall() { // a renewal after the last call gives the process no chance to release the lock
 		h.LostOne = false
 	}
-	o.judge.Executed(h, e)
+	o.oracle.Executed(h, e)
 }
 
 func (o observer) ExecutedLate(p *faultsim.Process, e trace.Event) {
-	if o.judge.ExecutedLate(&o.actorOf(p).holder, e) {
-		p.AddToHistory(o.now(), e.Node, "late effect") // the process does not see it, but the judge remembers it
+	if o.oracle.ExecutedLate(&o.actorOf(p).holder, e) {
+		p.AddToHistory(o.now(), e.Node, "late effect") // the process does not see it, but the oracle remembers it
 	}
 }
 
@@ -96,10 +96,10 @@ func (o observer) AwaitsReply(p *faultsim.Process) func() {
 
 func (o observer) CrashesAtStep(p *faultsim.Process, fault faults.ID) {
 	h := &o.actorOf(p).holder
-	mayBeWoken := h.Waits && p.StepsTaken() > 1                     // not before its first command
-	wastesWakeUp := fault == faults.Crash || o.judge.Owner() == nil // it crashes without having acquired the lock
+	mayBeWoken := h.Waits && p.StepsTaken() > 1                      // not before its first command
+	wastesWakeUp := fault == faults.Crash || o.oracle.Owner() == nil // it crashes without having acquired the lock
 	if mayBeWoken && wastesWakeUp {
-		o.judge.WakeUpLost(h)
+		o.oracle.WakeUpLost(h)
 	}
 }
 
@@ -115,7 +115,7 @@ func (o observer) Idle() {
 	}
 }
 
-func (o observer) NameScript(sha, name string) { o.judge.NameScript(sha, name) }
-func (o observer) Endless()                    { o.judge.Endless() }
-func (o observer) Observe()                    { o.judge.Observe(nil) }
-func (o observer) NextExpiry() time.Duration   { return o.judge.NextEnd() }
+func (o observer) NameScript(sha, name string) { o.oracle.NameScript(sha, name) }
+func (o observer) Endless()                    { o.oracle.Endless() }
+func (o observer) Observe()                    { o.oracle.Observe(nil) }
+func (o observer) NextExpiry() time.Duration   { return o.oracle.NextEnd() }

@@ -29,7 +29,7 @@ func (a *Actor) mustTakeOver() bool {
 		return false
 	}
 	isWorking := func(other *Actor) bool { return other.holder.Inside && !other.holder.Stopped }
-	freeDuringWork := w.judge.Owner() == nil && slices.ContainsFunc(w.actors, isWorking)
+	freeDuringWork := w.oracle.Owner() == nil && slices.ContainsFunc(w.actors, isWorking)
 	return w.leaseAwaited || freeDuringWork
 }
 
@@ -39,7 +39,7 @@ func (a *Actor) awaitTakeover() {
 	for i := 0; i < 50 && a.isSlow(); i++ {
 		w.Advance(TTL / 100)
 	}
-	owner := w.judge.Owner()
+	owner := w.oracle.Owner()
 	holderIsBack := !w.leaseAwaited && owner != nil && owner != &a.holder // its watchdog may set the key again
 	if !a.acquired && !holderIsBack {
 		w.missPremise()
@@ -54,7 +54,7 @@ func (a *Actor) checkLeaseAtCall() {
 		return
 	}
 	isFirstCommand := a.InCall() && a.process.StepsTaken() == 1
-	if isFirstCommand && w.judge.Owner() == nil && w.Trace().Has(trace.LeaseEnded) {
+	if isFirstCommand && w.oracle.Owner() == nil && w.Trace().Has(trace.LeaseEnded) {
 		w.missPremise()
 	}
 }

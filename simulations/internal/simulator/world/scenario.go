@@ -39,7 +39,7 @@ func (w *World) RunScenario(s Scenario, nth int) (offered, struck bool) {
 	}
 	w.runtime.FaultStep = nth
 	s.play(w)
-	w.judge.End()
+	w.oracle.End()
 	if w.faultPlanned && !w.runtime.FaultInjected && nth == 1 && w.untested == "" {
 		w.untested = i18n.Text("the race's fault was never injected")
 	}
@@ -80,16 +80,16 @@ const longestLease = 4 * TTL
 
 // LetLeaseEnd lets time pass until the lock is free, and one second more. A key without a TTL remains.
 func (w *World) LetLeaseEnd() {
-	w.judge.Observe(nil)
-	for i := 0; i < 10 && w.judge.Owner() != nil && w.judge.NextEnd() > 0; i++ {
-		left := w.judge.NextEnd() - w.now()
+	w.oracle.Observe(nil)
+	for i := 0; i < 10 && w.oracle.Owner() != nil && w.oracle.NextEnd() > 0; i++ {
+		left := w.oracle.NextEnd() - w.now()
 		if left > w.clock.Scaled(longestLease) {
 			w.abandon(i18n.Text("the lease is much longer than the TTL, so the race does not wait for it to expire"))
 		}
 		w.runtime.RunClock(left)
 	}
 	w.Advance(time.Second)
-	neverEnds := w.judge.Owner() != nil && w.judge.NextEnd() == 0
+	neverEnds := w.oracle.Owner() != nil && w.oracle.NextEnd() == 0
 	w.leaseAwaited = !neverEnds
 }
 
@@ -107,24 +107,24 @@ func (s Scenario) play(w *World) {
 }
 
 // Unsound ends the run, because the lock does not work at all, and says why.
-func (w *World) Unsound(why string) { w.judge.Unsound(why) }
+func (w *World) Unsound(why string) { w.oracle.Unsound(why) }
 
 // Owner is the name of the process that owns the lock; "" if it is free.
 func (w *World) Owner() string {
-	if owner := w.judge.Owner(); owner != nil {
+	if owner := w.oracle.Owner(); owner != nil {
 		return owner.Name
 	}
 	return ""
 }
 
 // Trace is the record of the run. It ends with the event that broke the promise.
-func (w *World) Trace() trace.Trace { return w.judge.Trace() }
+func (w *World) Trace() trace.Trace { return w.oracle.Trace() }
 
 // Broken is the violation that ended the run; nil: none.
-func (w *World) Broken() *oracle.Violation { return w.judge.Broken() }
+func (w *World) Broken() *oracle.Violation { return w.oracle.Broken() }
 
 // Violations are the first violation of each promise, including those that do not end the run.
-func (w *World) Violations() []oracle.Violation { return w.judge.Violations() }
+func (w *World) Violations() []oracle.Violation { return w.oracle.Violations() }
 
 // Lacks is a command that a server of this world cannot execute as others do; "": none. If there is one, the
 // run says nothing about the lock.

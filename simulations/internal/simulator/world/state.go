@@ -41,13 +41,13 @@ func (s ProcessView) Ended() bool {
 
 // View is the current state of the world.
 func (s *Steps) View() View {
-	v := View{Now: s.now(), Actors: make([]ProcessView, 0, len(s.actors)), LeaseEnd: s.judge.LeaseEnd()}
+	v := View{Now: s.now(), Actors: make([]ProcessView, 0, len(s.actors)), LeaseEnd: s.oracle.LeaseEnd()}
 	v.LateRequests = s.runtime.LateRequests()
 	for _, a := range s.actors {
 		v.Actors = append(v.Actors, a.view())
 	}
 	for i, a := range s.actors {
-		if &a.holder == s.judge.Owner() {
+		if &a.holder == s.oracle.Owner() {
 			v.Owner = &v.Actors[i]
 		}
 	}
@@ -70,7 +70,7 @@ func (a *Actor) view() ProcessView {
 // same steps have the same effects in both. A process is represented by its history, because what it does next
 // depends on what it has sent and received, and how long ago.
 type State struct {
-	Shared string   // what the servers hold, the late requests, and what the judge knows of the lock
+	Shared string   // what the servers hold, the late requests, and what the oracle knows of the lock
 	Known  []string // for each process, what only it can know; "" if it has not begun or has crashed
 }
 
@@ -89,7 +89,7 @@ func (s *Steps) State(forgets bool) (state State) {
 		}
 		state.Known = append(state.Known, known)
 	}
-	state.Shared = s.judge.State(writers)
+	state.Shared = s.oracle.State(writers)
 	if late := s.runtime.DescribeLateRequests(); late != "" {
 		state.Shared += mask(late)
 	}

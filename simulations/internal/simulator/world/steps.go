@@ -36,17 +36,17 @@ func (s *Steps) Take(actor, nth int, fault faults.ID) (taken bool) {
 func (s *Steps) DeliverLate(nth int) { s.runtime.DeliverLate(nth) }
 
 // Sleep lets time pass until then, or until a goroutine reaches a yield point, a client gives up a command, or the
-// judge has to check a time limit.
+// oracle has to check a time limit.
 func (s *Steps) Sleep(then time.Duration) {
-	if look := s.judge.NextCheck(); look > 0 {
+	if look := s.oracle.NextCheck(); look > 0 {
 		then = min(then, look)
 	}
 	if deadline := s.nextDeadline(); deadline > 0 {
 		then = min(then, deadline)
 	}
 	s.runtime.Sleep(then)
-	s.judge.Observe(nil)
-	s.Judge()
+	s.oracle.Observe(nil)
+	s.CheckStep()
 }
 
 // Interactions counts the interactions of processes that no key shows: messages, changes of a key that a
@@ -55,16 +55,16 @@ func (s *Steps) Sleep(then time.Duration) {
 func (s *Steps) Interactions() int { return s.runtime.Interactions() }
 
 // IgnoreLostReplies keeps lost replies from counting against no-orphan.
-func (s *Steps) IgnoreLostReplies() { s.judge.IgnoreLostReplies() }
+func (s *Steps) IgnoreLostReplies() { s.oracle.IgnoreLostReplies() }
 
 // ExcuseDelays accepts delays of up to one lease for these promises.
 func (s *Steps) ExcuseDelays(promises []oracle.Invariant) {
-	s.judge.ExcuseDelays(promises, s.clock.Scaled(TTL))
+	s.oracle.ExcuseDelays(promises, s.clock.Scaled(TTL))
 }
 
-// Judge judges the state after a step.
-func (s *Steps) Judge() {
-	s.judge.Step(
+// CheckStep checks the state after a step.
+func (s *Steps) CheckStep() {
+	s.oracle.Step(
 		func(h *oracle.Holder) bool {
 			p := s.actor(h).process
 			return h.Stopped || len(p.SchedulableSteps()) > 0 || p.AwaitedReplies() > 0
@@ -74,28 +74,28 @@ func (s *Steps) Judge() {
 }
 
 // ReportEndless ends a run that does not end by itself.
-func (s *Steps) ReportEndless() { s.judge.Endless() }
+func (s *Steps) ReportEndless() { s.oracle.Endless() }
 
-// JudgeEnd judges the end of a run, when no process has a step left. What a lock has left behind may send commands
+// CheckEnd checks the end of a run, when no process has a step left. What a lock has left behind may send commands
 // for one lease, such as a watchdog that then finds the lock released. After another lease the lock must be free, and
 // no process may send anything for it. resumed reports whether a process has sent a command.
-func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
-	s.judge.End()
+func (s *Steps) CheckEnd(lease time.Duration) (resumed bool) {
+	s.oracle.End()
 	if s.Broken() != nil {
 		return false
 	}
 	resumed = s.sendRemaining(s.Stretched(lease))
 	if resumed && s.ownerFailedToUnlock() {
 		s.sendRemaining(s.Stretched(lease + time.Second)) // a watchdog that has outlived the call may keep the lock for ever
-		s.judge.NotReleased()
+		s.oracle.NotReleased()
 	}
 	s.Advance(lease + time.Second)
-	s.judge.NotReleased()
+	s.oracle.NotReleased()
 	for _, a := range s.actors {
 		left := slices.DeleteFunc(a.process.SchedulableSteps(), func(step *faultsim.Step) bool { return !step.MayBeForLock(s.lockName, s.lockKey) })
 		if !a.holder.Dead && len(left) > 0 {
 			a.process.Record(trace.Event{Kind: trace.StillSends, Command: s.runtime.TraceCommandHead(left[0].Point, left[0].FirstArg)})
-			s.judge.StillSends(&a.holder)
+			s.oracle.StillSends(&a.holder)
 		}
 	}
 	return resumed
@@ -103,7 +103,7 @@ func (s *Steps) JudgeEnd(lease time.Duration) (resumed bool) {
 
 // ownerFailedToUnlock reports whether the lock has an owner whose Unlock has returned an error.
 func (s *Steps) ownerFailedToUnlock() bool {
-	owner := s.judge.Owner()
+	owner := s.oracle.Owner()
 	return owner != nil && slices.ContainsFunc(s.Trace(), func(e trace.Event) bool {
 		return e.Kind == trace.Failed && e.Actor == owner.Name && e.Call == "Unlock"
 	})

@@ -1,11 +1,11 @@
-// Package world runs processes that use the same lock, and tells the judge what they do. A World has processes (Actor),
-// one or several Redis servers (Node), a clock, and a judge. Package faultsim schedules the processes and injects
+// Package world runs processes that use the same lock, and tells the oracle what they do. A World has processes (Actor),
+// one or several Redis servers (Node), a clock, and an oracle. Package faultsim schedules the processes and injects
 // the faults.
 //
 // A driver decides which process runs next. By default it is a Scenario, which describes one race from top
 // to bottom; after ByStep it is the caller of Steps, who chooses every step, as the explorer does.
 //
-// Start with actor.go and calls.go (what a process does), then observer.go (what the judge learns from the runtime),
+// Start with actor.go and calls.go (what a process does), then observer.go (what the oracle learns from the runtime),
 // and scenario.go or steps.go (the drivers). state.go says when the explorer may treat two states as one, and premises.go
 // when a run in real time has not tested the lock.
 package world
@@ -30,7 +30,7 @@ type World struct {
 	t        *testing.T
 	runtime  *faultsim.Runtime
 	clock    leaseClock
-	judge    *oracle.Judge
+	oracle   *oracle.Oracle
 	lockName string
 	lockKey  string
 	start    time.Time
@@ -75,11 +75,11 @@ func New(t *testing.T, clock faultsim.Clock, servers []Redis, subject locks.Subj
 		watched, connected = append(watched, s), append(connected, s)
 	}
 	w.runtime = faultsim.New(faultsim.Config{Clock: w.clock, Start: start, Observer: observer{w}, Labels: labels{w}, KeepHistory: true}, connected...)
-	w.judge = oracle.New(w.lockKey, start, clock.Slack(), watched, about)
+	w.oracle = oracle.New(w.lockKey, start, clock.Slack(), watched, about)
 	if subject.Admission != nil {
 		p := &prober{world: w, subject: subject}
 		w.prober = p
-		w.judge.JudgeByAdmission(func() oracle.Admission { return p.found }, subject.Admission.ExtraLease)
+		w.oracle.UseAdmission(func() oracle.Admission { return p.found }, subject.Admission.ExtraLease)
 	}
 	w.setDriver(scenarioDriver{baseDriver{w}})
 	for i := range actors {

@@ -146,7 +146,7 @@ func TestOverwritingTheLockBreaksOwnerOnly(t *testing.T) {
 	}
 }
 
-// The replica that takes over has an older lock, and the judge knows its owner.
+// The replica that takes over has an older lock, and the oracle knows its owner.
 func TestFailoverRestoresAnOldLock(t *testing.T) {
 	report := play(t, 3, oracle.Exclusion, func(w *world.World) {
 		w.A.TryLock(ttl)

@@ -27,78 +27,78 @@ type idle struct{}
 func (idle) Hesitates(*oracle.Holder) bool { return false }
 func (idle) Excuses(*oracle.Holder) bool   { return false }
 
-func newJudge(redis *singleKey, holders ...*oracle.Holder) *oracle.Judge {
-	j := oracle.New("lock", time.Now(), 0, []oracle.Redis{redis}, []oracle.Invariant{oracle.OwnerOnly})
-	j.Driver = idle{}
+func newOracle(redis *singleKey, holders ...*oracle.Holder) *oracle.Oracle {
+	o := oracle.New("lock", time.Now(), 0, []oracle.Redis{redis}, []oracle.Invariant{oracle.OwnerOnly})
+	o.Driver = idle{}
 	for _, h := range holders {
-		j.Watch(h)
+		o.Watch(h)
 	}
-	return j
+	return o
 }
 
-// The judge needs neither a world nor a lock: the key after each command determines the owner.
+// The oracle needs neither a world nor a lock: the key after each command determines the owner.
 func TestKeyDeterminesTheOwner(t *testing.T) {
 	redis, a, b := &singleKey{}, &oracle.Holder{Name: "A"}, &oracle.Holder{Name: "B"}
-	j := newJudge(redis, a, b)
+	o := newOracle(redis, a, b)
 	carryOut := func(by *oracle.Holder, after string) *oracle.Holder {
 		redis.value = after
-		j.Executed(by, trace.Event{Kind: trace.Carried})
-		return j.Owner()
+		o.Executed(by, trace.Event{Kind: trace.Carried})
+		return o.Owner()
 	}
 	require.Equal(t, a, carryOut(a, "one"))
 	require.Equal(t, a, carryOut(b, "one"), "B was refused")
 	redis.value = ""
-	j.Observe(nil) // without a command: the lease has ended
-	require.Nil(t, j.Owner())
+	o.Observe(nil) // without a command: the lease has ended
+	require.Nil(t, o.Owner())
 	require.Equal(t, b, carryOut(b, "one"), "values are not compared")
-	require.Nil(t, j.Broken())
+	require.Nil(t, o.Broken())
 	require.Nil(t, carryOut(a, ""))
-	require.Equal(t, oracle.OwnerOnly, j.Broken().Invariant)
-	require.Regexp(t, `^A .* B `, j.Broken().Text)
-	last := j.Trace()[len(j.Trace())-1]
+	require.Equal(t, oracle.OwnerOnly, o.Broken().Invariant)
+	require.Regexp(t, `^A .* B `, o.Broken().Text)
+	last := o.Trace()[len(o.Trace())-1]
 	require.Equal(t, trace.Conflict{Kind: trace.KeyDeleted, Process: "B"}, last.Conflict)
-	require.Equal(t, "B", j.Trace()[last.Against-1].Owner)
+	require.Equal(t, "B", o.Trace()[last.Against-1].Owner)
 }
 
 // A process that releases the lock does not believe that it still has it, even before the reply arrives.
 func TestReleaseEndsTheBelief(t *testing.T) {
 	redis, a := &singleKey{value: "one"}, &oracle.Holder{Name: "A"}
-	j := newJudge(redis, a)
-	j.Executed(a, trace.Event{Kind: trace.Carried})
-	j.Acquired(a)
+	o := newOracle(redis, a)
+	o.Executed(a, trace.Event{Kind: trace.Carried})
+	o.Acquired(a)
 	a.Inside = false // it has called Unlock
-	j.Executed(a, trace.Event{Kind: trace.Carried})
-	require.Equal(t, "A", j.Trace()[2].Believe)
+	o.Executed(a, trace.Event{Kind: trace.Carried})
+	require.Equal(t, "A", o.Trace()[2].Believe)
 	redis.value = ""
-	j.Executed(a, trace.Event{Kind: trace.Carried})
-	require.Empty(t, j.Trace()[3].Believe)
+	o.Executed(a, trace.Event{Kind: trace.Carried})
+	require.Empty(t, o.Trace()[3].Believe)
 }
 
 // A lease that ends too early is shown where it ends.
 func TestShortLeaseIsShownAtItsEnd(t *testing.T) {
 	redis, a := &singleKey{value: "one"}, &oracle.Holder{Name: "A", TTL: time.Hour}
-	j := newJudge(redis, a)
-	j.Executed(a, trace.Event{Kind: trace.Carried})
-	j.Acquired(a)
+	o := newOracle(redis, a)
+	o.Executed(a, trace.Event{Kind: trace.Carried})
+	o.Acquired(a)
 	redis.value = ""
-	j.Observe(nil)
-	require.Equal(t, oracle.OwnerOnly, j.Broken().Invariant)
-	last := j.Trace()[len(j.Trace())-1]
+	o.Observe(nil)
+	require.Equal(t, oracle.OwnerOnly, o.Broken().Invariant)
+	last := o.Trace()[len(o.Trace())-1]
 	require.Equal(t, trace.LeaseEnded, last.Kind)
 	require.Equal(t, trace.ShortLease, last.Conflict.Kind)
 }
 
 const lease = 10 * time.Second
 
-// newJudgeByAdmission returns a judge, and a function that lets a process execute a command after which the lock is free
+// newOracleByAdmission returns an oracle, and a function that lets a process execute a command after which the lock is free
 // or not.
-func newJudgeByAdmission(extraLease time.Duration, holders ...*oracle.Holder) (j *oracle.Judge, execute func(by *oracle.Holder, free bool)) {
+func newOracleByAdmission(extraLease time.Duration, holders ...*oracle.Holder) (o *oracle.Oracle, execute func(by *oracle.Holder, free bool)) {
 	now := oracle.Admission{Free: true}
-	j = newJudge(&singleKey{}, holders...)
-	j.JudgeByAdmission(func() oracle.Admission { return now }, extraLease)
-	return j, func(by *oracle.Holder, free bool) {
+	o = newOracle(&singleKey{}, holders...)
+	o.UseAdmission(func() oracle.Admission { return now }, extraLease)
+	return o, func(by *oracle.Holder, free bool) {
 		now = oracle.Admission{Free: free, Data: now.Data + "."}
-		j.Executed(by, trace.Event{Kind: trace.Carried})
+		o.Executed(by, trace.Event{Kind: trace.Carried})
 	}
 }
 
@@ -106,25 +106,25 @@ func newJudgeByAdmission(extraLease time.Duration, holders ...*oracle.Holder) (j
 func TestCrashedWaiterMayBlockForOneLease(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a, b, c := &oracle.Holder{Name: "A", TTL: lease}, &oracle.Holder{Name: "B", TTL: lease}, &oracle.Holder{Name: "C", TTL: lease, Waits: true}
-		j, execute := newJudgeByAdmission(0, a, b, c)
+		o, execute := newOracleByAdmission(0, a, b, c)
 		execute(a, false)
-		j.Acquired(a)
+		o.Acquired(a)
 		execute(b, false)
 		b.Dead = true
 		a.Inside = false
 		execute(a, false)
-		j.Unlocked(a)
-		require.Nil(t, j.Owner())
+		o.Unlocked(a)
+		require.Nil(t, o.Owner())
 		wait := func(d time.Duration) {
 			for range d / time.Second {
 				time.Sleep(time.Second)
-				j.Observe(nil)
+				o.Observe(nil)
 			}
 		}
 		wait(lease)
-		require.Empty(t, j.Violations())
+		require.Empty(t, o.Violations())
 		wait(3 * time.Second)
-		require.Equal(t, oracle.BoundedWait, j.Violations()[0].Invariant)
+		require.Equal(t, oracle.BoundedWait, o.Violations()[0].Invariant)
 	})
 }
 
@@ -132,15 +132,15 @@ func TestCrashedWaiterMayBlockForOneLease(t *testing.T) {
 func TestRoundedLeaseOfACrashedHolder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a, b := &oracle.Holder{Name: "A", TTL: lease}, &oracle.Holder{Name: "B", TTL: lease}
-		j, execute := newJudgeByAdmission(time.Second, a, b)
+		o, execute := newOracleByAdmission(time.Second, a, b)
 		execute(a, false)
 		a.Dead = true
 		time.Sleep(lease + time.Second/2)
-		j.Refused(b)
-		require.Empty(t, j.Violations())
+		o.Refused(b)
+		require.Empty(t, o.Violations())
 		time.Sleep(time.Second)
-		j.Refused(b)
-		require.Equal(t, oracle.NoOrphan, j.Violations()[0].Invariant)
+		o.Refused(b)
+		require.Equal(t, oracle.NoOrphan, o.Violations()[0].Invariant)
 	})
 }
 
@@ -148,15 +148,15 @@ func TestRoundedLeaseOfACrashedHolder(t *testing.T) {
 // differ from that after a lease that has ended.
 func TestStateHasWhoLetOthersIn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		state := func(by int) (string, *oracle.Judge) {
+		state := func(by int) (string, *oracle.Oracle) {
 			holders := []*oracle.Holder{{Name: "A", TTL: lease}, {Name: "B", TTL: lease}}
-			j, execute := newJudgeByAdmission(0, holders...)
-			j.BeginAcquire(holders[0])
+			o, execute := newOracleByAdmission(0, holders...)
+			o.BeginAcquire(holders[0])
 			execute(holders[0], false)
 			execute(holders[by], true)
-			text := j.State(nil)
-			j.Acquired(holders[0])
-			return text, j
+			text := o.State(nil)
+			o.Acquired(holders[0])
+			return text, o
 		}
 		released, sound := state(0)
 		deprived, broken := state(1)
@@ -166,7 +166,7 @@ func TestStateHasWhoLetOthersIn(t *testing.T) {
 	})
 }
 
-// At the end of a lease, a waiter can acquire the lock before the judge has seen it free.
+// At the end of a lease, a waiter can acquire the lock before the oracle has seen it free.
 func TestLockIsAcquiredAtTheEndOfTheLease(t *testing.T) {
 	tooEarly := []oracle.Invariant{oracle.OwnerOnly}
 	for _, test := range []struct {
@@ -183,16 +183,16 @@ func TestLockIsAcquiredAtTheEndOfTheLease(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			a, b := &oracle.Holder{Name: "A", TTL: lease}, &oracle.Holder{Name: "B", TTL: lease, Waits: true}
-			j, execute := newJudgeByAdmission(test.extraLease, a, b)
+			o, execute := newOracleByAdmission(test.extraLease, a, b)
 			time.Sleep(time.Nanosecond) // a command takes at least 1 ns
 			execute(a, false)
-			j.Acquired(a)
+			o.Acquired(a)
 			time.Sleep(test.after)
-			j.BeginAcquire(b)
+			o.BeginAcquire(b)
 			execute(b, false)
-			j.Acquired(b)
+			o.Acquired(b)
 			var broken []oracle.Invariant
-			for _, violation := range j.Violations() {
+			for _, violation := range o.Violations() {
 				if violation.Invariant == oracle.OwnerOnly {
 					broken = append(broken, violation.Invariant)
 				}
@@ -214,33 +214,33 @@ func TestOnlyAHolderMustBeToldOfALoss(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			redis, a := &singleKey{}, &oracle.Holder{Name: "A"}
-			j := newJudge(redis, a)
-			j.Require(oracle.Told)
+			o := newOracle(redis, a)
+			o.Require(oracle.Told)
 			execute := func(after string) {
 				redis.value = after
-				j.Executed(a, trace.Event{Kind: trace.Carried})
+				o.Executed(a, trace.Event{Kind: trace.Carried})
 			}
 			if test.earlierUse {
 				execute("earlier token")
-				j.Acquired(a)
+				o.Acquired(a)
 				a.Inside = false // it has called Unlock
 				execute("")
-				j.Unlocked(a)
+				o.Unlocked(a)
 			}
-			j.BeginAcquire(a)
+			o.BeginAcquire(a)
 			execute("token")
 			redis.value = ""
-			j.Observe(nil) // the lease expires before the attempt returns
+			o.Observe(nil) // the lease expires before the attempt returns
 			if test.succeeds {
-				j.Acquired(a)
+				o.Acquired(a)
 				a.Inside = false
 			}
-			require.Nil(t, j.Broken())
+			require.Nil(t, o.Broken())
 
-			j.Unlocked(a)
-			require.Equal(t, test.succeeds, j.Broken() != nil, j.Broken())
+			o.Unlocked(a)
+			require.Equal(t, test.succeeds, o.Broken() != nil, o.Broken())
 			if test.succeeds {
-				require.Equal(t, trace.LossNotReported, j.Trace()[len(j.Trace())-1].Conflict.Kind)
+				require.Equal(t, trace.LossNotReported, o.Trace()[len(o.Trace())-1].Conflict.Kind)
 			}
 		})
 	}
