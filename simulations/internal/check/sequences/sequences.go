@@ -63,8 +63,8 @@
 // late, only lost. The timeline shows a late release with the client's read timeout, but the lock does not see that
 // time pass, so an owner token that is made from the time can repeat. The text of the violation says so.
 //
-// The year does not move the clock of a program, whose fencing token may therefore repeat if it looks like a timestamp. If
-// a lock keeps a goroutine or a subscription while it is idle, only the keys expire. A repeating timer gets a day at most.
+// The year moves a lock's own clock only for a Go lock that has fencing tokens and runs nothing while it is idle. Otherwise, only
+// Redis's clock jumps, so a fencing token that looks like a timestamp may repeat. A repeating timer gets a day at most.
 package sequences
 
 import (
