@@ -67,3 +67,13 @@ func failedRelease(f findings.Finding) (release trace.Trace, failed bool) {
 	}
 	return slices.DeleteFunc(slices.Clone(run[entered:]), func(e trace.Event) bool { return e.Actor != run[entered].Actor }), true
 }
+
+// cannotRepeatUnlock reports whether a run ends where a fault first made Unlock fail, so the explorer's second call sent nothing.
+func cannotRepeatUnlock(f findings.Finding) bool {
+	last := f.Conflict()
+	if f.Bounds == nil || f.Bounds.UnlockOnce || last.Error == trace.GaveUp || last.Conflict.Kind != trace.NotReleased {
+		return false
+	}
+	first := slices.IndexFunc(f.Run.Trace, func(e trace.Event) bool { return e.Actor == last.Actor && e.Kind == trace.Failed && e.Call == "Unlock" })
+	return first > 0 && f.Run.Trace[first-1:first].HasFault() && f.Run.Trace[first].Conflict.Kind == trace.NotReleased
+}
