@@ -22,7 +22,7 @@ type Bounds struct {
 	Check    []oracle.Invariant // nil: oracle.Promises of the subject
 	Ignore   []oracle.Invariant // violations of these end their run, but not the exploration
 
-	// ExceptLostReplies keeps a lost reply from counting against no-orphan. It is set for every lock without Lock.
+	// ExceptLostReplies lets a key stay until its TTL after a lost reply or a failed TryLock. It is set for every lock without Lock.
 	ExceptLostReplies bool
 
 	// ExcuseDelays has promises for which a delay of up to one TTL is no violation, so that it cannot hide a worse one.

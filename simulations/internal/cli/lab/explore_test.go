@@ -140,7 +140,7 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 			lockedOut := run.Verdict == verdict.Broken && run.Trace[len(run.Trace)-1].Conflict.Kind == trace.OwnKey
 			require.False(t, lockedOut, "the selection of promises changes what no-orphan means")
 			bounds := explorer.Bounds{ExceptLostReplies: oracle.ExceptLostReplies(lock)}
-			require.Contains(t, promiseNames(findings.Finding{Bounds: &bounds}, checked...), "no-orphan (except lost replies)", lock.Name)
+			require.Contains(t, promiseNames(findings.Finding{Bounds: &bounds}, checked...), "no-orphan (except lost replies and TryLock errors)", lock.Name)
 		}
 	}
 	inBothLanguages(t, func(t *testing.T, lab testLab) {

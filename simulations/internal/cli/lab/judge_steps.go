@@ -115,7 +115,7 @@ func promiseNames(f findings.Finding, promises ...oracle.Invariant) string {
 		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
 			names[i] = i18n.Sprintf("%s (apart from delays)", promise)
 		} else if promise == oracle.NoOrphan && f.Bounds.ExceptLostReplies {
-			names[i] = i18n.Text("no-orphan (except lost replies)")
+			names[i] = i18n.Text("no-orphan (except lost replies and TryLock errors)")
 		}
 	}
 	return strings.Join(names, ", ")

@@ -45,7 +45,7 @@ type Judged struct {
 	// Choice is zero unless the lock is a program.
 	Choice TTLChoice
 
-	// ExceptLostReplies: a lost reply does not count against no-orphan.
+	// ExceptLostReplies lets a key stay until its TTL after a lost reply or a failed TryLock.
 	ExceptLostReplies bool
 
 	// Incomplete: the judge has skipped the remaining steps, because the lock has ended the process.

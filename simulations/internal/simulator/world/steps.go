@@ -54,7 +54,7 @@ func (s *Steps) Sleep(then time.Duration) {
 // was local to its process and the keys.
 func (s *Steps) Interactions() int { return s.runtime.Interactions() }
 
-// IgnoreLostReplies keeps lost replies from counting against no-orphan.
+// IgnoreLostReplies lets a key stay until its TTL after a lost reply or a failed TryLock.
 func (s *Steps) IgnoreLostReplies() { s.oracle.IgnoreLostReplies() }
 
 // ExcuseDelays accepts delays of up to one lease for these promises.
