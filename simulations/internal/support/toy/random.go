@@ -14,7 +14,7 @@ import (
 
 // Parts selects how a lock acquires the key, generates its token, waits, renews the lease, reports a loss and
 // releases the key. Some parts are correct and others faulty. Most combinations are unrealistic, but the
-// judge must be right about them, too.
+// oracle must be right about them, too.
 type Parts struct{ Take, Token, Wait, Renew, Tell, Give string }
 
 // choices has the values of each part. "" means that the lock does not have this feature.
