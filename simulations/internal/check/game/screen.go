@@ -124,7 +124,7 @@ func (g *Game) help(s state) string {
 	for _, promise := range bounds.Check {
 		meaning := promise.Meaning()
 		if promise == oracle.NoOrphan && oracle.ExceptLostReplies(g.Levels[s.level]) {
-			meaning = i18n.Lookup(oracle.CrashHalf) + " " + i18n.Lookup(oracle.Excused)
+			meaning = i18n.Lookup(oracle.CrashHalf)
 		}
 		text += wrap("- " + string(promise) + i18n.TextIn("label", ": ") + meaning)
 	}

@@ -69,7 +69,7 @@ func checkLine(e workshop.Exercise, f findings.Finding) string {
 		const newLine = "\n        "
 		check += newLine + i18n.Sprintf("%s schedules; each keeps these promises:", drawing.Thousands(f.Schedules)) + newLine + list(f.Checked)
 		if f.Bounds != nil && f.Bounds.ExceptLostReplies && slices.Contains(f.Checked, oracle.NoOrphan) {
-			check += newLine + noOrphanMeans() + newLine + i18n.Lookup(oracle.Excused)
+			check += newLine + noOrphanMeans()
 		}
 	}
 	return drawing.Pad(7, result) + " " + check + "\n"

@@ -99,7 +99,7 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 	text := verdictColumn(r.Verdict) + checkedPromises(subject) + "\n        " +
 		i18n.Sprintf("%s schedules through %s states; none breaks a promise.", schedules, states) + "\n"
 	if oracle.ExceptLostReplies(subject) {
-		text += "\n" + noOrphanMeans() + "\n" + i18n.Lookup(oracle.Excused) + "\n"
+		text += "\n" + noOrphanMeans() + "\n"
 	}
 	if others := otherPromises(subject); others != "" {
 		text += "\n" + drawing.Fill(markdown.Width-4, i18n.Sprintf("not promised by this lock: %s", others))

@@ -93,9 +93,6 @@ func leavesLockBehind(run trace.Trace) bool {
 	})
 }
 
-// Excused says what NoOrphan allows a lock that cannot wait. It follows CrashHalf.
-var Excused = i18n.Mark("A key may also stay that long after a lost reply or a failed TryLock.")
-
 // ExceptLostReplies reports whether a lock may leave its key until the TTL after a lost reply or a failed TryLock, because it cannot wait.
 func ExceptLostReplies(subject locks.Subject) bool {
 	_, waits := subject.Sample().(locks.Waiter)
