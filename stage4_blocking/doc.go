@@ -21,9 +21,9 @@
 // before the woken waiter does. A holder that crashes wakes no one, so each
 // waiter also retries when the lease expires (see retry.go).
 //
-// A frozen waiter still counts as a receiver, and so does a dead one if a client
-// uses PSUBSCRIBE *. The next waiter then sleeps until its own retry. Its release
-// wakes all waiters, and only the live ones join the queue again.
+// A frozen waiter still counts as a receiver, as does a dead one if a client uses
+// PSUBSCRIBE *. So lock:{name}:woken names a woken waiter until it answers, for up
+// to an hour. Once that key is a second old, the next release wakes all waiters.
 //
 // # Late and lost replies
 //

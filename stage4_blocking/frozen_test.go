@@ -14,6 +14,8 @@ import (
 
 // A frozen waiter stays subscribed but sends no request, so its wake-up is lost.
 
+const longestIdle = 11 * time.Second
+
 // In each queue, F is a frozen waiter and L is a live one.
 func TestFrozenWaitersCostOneDelay(t *testing.T) {
 	queues := []string{
@@ -50,9 +52,9 @@ func (q queueTest) testFrozenWaiters(t *testing.T, ttl time.Duration, order stri
 	for range liveWaiters {
 		require.NoError(t, <-live)
 	}
-	delay := time.Since(released) - time.Duration(liveWaiters)*work
+	idle := time.Since(released) - time.Duration(liveWaiters)*work
 	retriesApart := time.Duration(len(order)) * time.Millisecond
-	require.LessOrEqual(t, delay, min(ttl, 10*time.Second)+retriesApart)
+	require.LessOrEqual(t, idle, min(ttl+time.Second+retriesApart, longestIdle))
 
 	for _, freeze := range freezes {
 		freeze.Go()
@@ -60,6 +62,101 @@ func (q queueTest) testFrozenWaiters(t *testing.T, ttl time.Duration, order stri
 	for range freezes {
 		require.NoError(t, <-resumed)
 	}
+}
+
+// startFrozen adds waiters to the queue that stay frozen until the test ends.
+func (q queueTest) startFrozen(t *testing.T, waiters int, ttl time.Duration) {
+	for range waiters {
+		q.startWaiter(t, ttl).wire.Hold()
+	}
+}
+
+// A handler usually waits for less than the ten seconds after which a waiter
+// retries by itself.
+func TestCallsThatKeepArrivingPassFrozenWaiters(t *testing.T) {
+	const ttl, work, calls = 30 * time.Second, 100 * time.Millisecond, 40
+	inBothStages(t, func(t *testing.T, q queueTest) {
+		holder := q.holder(t, ttl)
+		q.startFrozen(t, 50, ttl)
+		call := func(results chan<- error) {
+			w := q.startWaiter(t, ttl)
+			time.AfterFunc(3*time.Second, w.cancel)
+			go func() { results <- w.workWhenAcquired(t, work) }()
+		}
+		first, others := make(chan error, 1), make(chan error, calls)
+		call(first)
+		require.NoError(t, holder.Unlock(t.Context()))
+		for i := range calls {
+			time.Sleep(250 * time.Millisecond)
+			if i == 5 { // a second, one more call, and the work of both
+				require.Len(t, first, 1, "the first call is still waiting")
+			}
+			call(others)
+		}
+		require.NoError(t, <-first)
+		for range calls {
+			require.NoError(t, <-others)
+		}
+	})
+}
+
+// The record of the lost wake-up must outlast many leases of work.
+func TestLongWorkDoesNotRepeatTheDelay(t *testing.T) {
+	const ttl = 20 * time.Minute
+	inBothStages(t, func(t *testing.T, q queueTest) {
+		holder := q.holder(t, ttl)
+		q.startFrozen(t, 3, ttl)
+		waiters := []*waiter{q.startWaiter(t, ttl), q.startWaiter(t, ttl)}
+		require.NoError(t, holder.Unlock(t.Context()))
+		time.Sleep(longestIdle)
+		next, last := takeHolder(t, waiters)
+		time.Sleep(5 * time.Minute)
+		require.NoError(t, next.Unlock(t.Context()))
+		requireAcquired(t, last[0])
+	})
+}
+
+// The first live waiter acquires the lock by its own retry, but the reply is lost
+// and comes so late that its next request is already overdue.
+func TestLostReplyDoesNotRepeatTheDelay(t *testing.T) {
+	const ttl = 30 * time.Second
+	inBothStages(t, func(t *testing.T, q queueTest) {
+		holder := q.holder(t, ttl)
+		q.startFrozen(t, 1, ttl)
+		first := q.startWaiter(t, ttl)
+		time.Sleep(time.Second) // so that the first one retries first
+		q.startFrozen(t, 1, ttl)
+		last := q.startWaiter(t, ttl)
+		slowRetry := first.wire.Hold()
+		first.wire.LoseReply()
+		require.NoError(t, holder.Unlock(t.Context()))
+		<-slowRetry.Reached
+		time.Sleep(200 * time.Millisecond)
+		slowRetry.Go()
+		requireAcquired(t, first)
+		requireAcquired(t, last)
+	})
+}
+
+// The fifth waiter's release wakes a live waiter, which must not hide that the
+// first wake-up was lost.
+func TestGivingUpDoesNotRepeatTheDelay(t *testing.T) {
+	const ttl = 30 * time.Second
+	inBothStages(t, func(t *testing.T, q queueTest) {
+		holder := q.holder(t, ttl)
+		var live []*waiter
+		for range 2 {
+			q.startFrozen(t, 1, ttl)
+			live = append(live, q.startWaiter(t, ttl))
+		}
+		fifth := q.startWaiter(t, ttl)
+		require.NoError(t, holder.Unlock(t.Context()))
+		time.Sleep(5 * time.Second)
+		fifth.cancel()
+		next, last := takeHolder(t, live)
+		require.NoError(t, next.Unlock(t.Context()))
+		requireAcquired(t, last[0])
+	})
 }
 
 // workWhenAcquired waits for the result of Lock, works and unlocks.

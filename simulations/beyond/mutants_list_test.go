@@ -4,9 +4,9 @@ package beyond_test
 type mutant struct{ name, file, old, new, pkg, test string }
 
 var mutants = []mutant{
-	{"no new token", "fenced/lock.lua", "or redis.call('INCR', KEYS[3])", "or redis.call('GET', KEYS[3]) or '1'", "./fenced", "TestTokensGrow"},
-	{"a new token for every request", "fenced/lock.lua", "owner and redis.call('GET', KEYS[3]) or ", "", "./fenced", "TestLostReplyKeepsToken"},
-	{"a counter that expires", "fenced/lock.lua", "  return {0,", "  redis.call('PEXPIRE', KEYS[3], ARGV[2])\n  return {0,", "./fenced", "TestCounterHasNoTTL"},
+	{"no new token", "fenced/lock.lua", "or redis.call('INCR', KEYS[4])", "or redis.call('GET', KEYS[4]) or '1'", "./fenced", "TestTokensGrow"},
+	{"a new token for every request", "fenced/lock.lua", "owner and redis.call('GET', KEYS[4]) or ", "", "./fenced", "TestLostReplyKeepsToken"},
+	{"a counter that expires", "fenced/lock.lua", "  return {0,", "  redis.call('PEXPIRE', KEYS[4], ARGV[2])\n  return {0,", "./fenced", "TestCounterHasNoTTL"},
 	{"a store that compares only for equality", "fenced/store.go", "token < max(s.newest, 1)", "token == s.newest", "./fenced", "TestStoreRefusesOlderTokens"},
 	{"a store that forgets", "fenced/store.go", "	s.newest = token\n", "", "./fenced", "TestStoreRefusesOlderTokens"},
 	{"a read that registers no token", "fenced/store.go", "return s.access(token, read)", "read(); return nil", "./fenced", "TestWithdrawalsWithTokenOnReadsAndWrites"},

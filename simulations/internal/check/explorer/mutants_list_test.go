@@ -153,6 +153,6 @@ var mutants = []mutant{
 		{"renew.go", "lease.grant(reply.sent)", "lease.grant(time.Now())"},
 	}},
 	{"the receipt counts once", 5, oracle.Honest, explorer.Bounds{Expiries: -1, Faults: 1, Check: []oracle.Invariant{oracle.Honest}}, []edit{
-		{"unlock.lua", "return released\nend", "return redis.call('DEL', KEYS[3])\nend"},
+		{"unlock.lua", "return released\nend", "return redis.call('DEL', KEYS[4])\nend"},
 	}},
 }
