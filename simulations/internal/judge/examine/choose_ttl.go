@@ -108,9 +108,10 @@ const restOfRenewal = 100 * time.Millisecond
 func (p *program) watchLease(t trial) trial {
 	connect, passTime := p.expiringRedis()
 	t.flaw = findings.RefusesTTL // unless the holder gets to work
-	log := p.newRenewalLog(connect(), func(context.Context) bool { return p.processes.InCall() })
+	log := new(renewalLog)
 	t.run(p.realTime, log.observing(connect), func(work time.Duration) (renewal string) {
-		log.begin()
+		inCall := p.processes.InCall()
+		log.begin(connect(), p.subject.KeyOf(nameOfSample), func(context.Context) bool { return inCall() })
 		end, lease := time.Now().Add(work), p.subject.LeaseOf(t.ttl)
 		switch held := t.held[p.results.Key]; {
 		case !p.canChoose(t.ttl):

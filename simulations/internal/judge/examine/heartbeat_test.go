@@ -78,8 +78,8 @@ func TestOnlyARenewalShowsAWatchdog(t *testing.T) {
 		"a script without a reply":  {false, func(ctx context.Context, l lock) { l.Client.Eval(ctx, "redis.call('INCR', 'beats')", nil) }},
 		"a message with the name":   {false, func(ctx context.Context, l lock) { l.Client.Publish(ctx, l.Key+":alive", "") }},
 		"a status key that expires": {false, func(ctx context.Context, l lock) {
-			l.Client.HSet(ctx, "workers:me", "state", "busy")
-			l.Client.Expire(ctx, "workers:me", time.Minute)
+			l.Client.HSet(ctx, "order-service:workers", "state", "busy")
+			l.Client.Expire(ctx, "order-service:workers", time.Minute)
 		}},
 
 		"PEXPIRE of a companion key": {true, func(ctx context.Context, l lock) {

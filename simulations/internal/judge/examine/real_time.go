@@ -39,18 +39,22 @@ func (s *session) whyLeaseIsTooLong(longest time.Duration) string {
 		trace.Seconds(lease), longest)
 }
 
-// whyKeyIsUnfit returns "" if the lock's keys follow its name. The races share a server, so each needs keys of its own.
-func (s *session) whyKeyIsUnfit() string {
-	const name = "lab-abcdefghijkl-parcel" // like that of a race
-	key, held := s.subject.KeyOf(name), s.kind.runTrial(trial{name: name, method: "TryLock", ttl: firstTTL}).held
-	isElsewhere := s.results.Key != "" && len(held) > 0 && held[key] == 0
-	if isElsewhere || !strings.Contains(key, name) {
-		return i18n.Sprintf("races in real time need a key that contains the lock's name unchanged, "+
-			"so build %.40q from the name that the lock is given", s.results.Key)
+// learnKeys finds out how the key follows from the lock's name, because the races share a server and need a key each. It
+// returns why they can't run; "": they can.
+func (s *session) learnKeys() string {
+	const name = "lab-abcdefghijkl-order" // like that of a race
+	tried := s.kind.runTrial(trial{name: name, method: "TryLock", ttl: firstTTL})
+	keys := slices.Concat(slices.Sorted(maps.Keys(tried.held)), slices.Sorted(maps.Keys(tried.free)))
+	isOwn := func(key string) bool {
+		return key != s.results.Key && strings.ReplaceAll(key, name, nameOfSample) == s.results.Key
 	}
-	// The guard of the races can't see a key that a script computes, but the trial has.
-	if err := realredis.Guard(append([]string{"del"}, slices.Sorted(maps.Keys(held))...), name); err != nil && s.UsesRedisURL() {
-		return err.Error()
+	if i := slices.IndexFunc(keys, isOwn); i >= 0 {
+		s.subject.Key = func(other string) string { return strings.ReplaceAll(keys[i], name, other) }
+	} else if s.results.Key != "" && len(keys) > 0 {
+		return i18n.Sprintf("for races in real time, the key %.40q must consist of constant text and the name that the lock is given", s.results.Key)
+	}
+	if err := realredis.Guard(append([]string{"del"}, keys...), name); err != nil && s.UsesRedisURL() {
+		return err.Error() // a script may have computed the key, which the guard would miss during a race
 	}
 	return ""
 }

@@ -23,12 +23,11 @@ type renewalLog struct {
 	renewals    chan string                // the name of a command that may be a renewal
 }
 
-func (s *session) newRenewalLog(observer redis.UniversalClient, ignores func(context.Context) bool) *renewalLog {
-	return &renewalLog{key: s.subject.KeyOf(nameOfSample), observer: observer, ignores: ignores, renewals: make(chan string, 1)}
+// begin is called after the acquisition. Until then, the log ignores all commands.
+func (l *renewalLog) begin(observer redis.UniversalClient, key string, ignores func(context.Context) bool) {
+	l.observer, l.key, l.ignores, l.renewals = observer, key, ignores, make(chan string, 1)
+	l.token.Store(new(l.observer.Get(context.Background(), l.key).Val()))
 }
-
-// begin is called after the acquisition.
-func (l *renewalLog) begin() { l.token.Store(new(l.observer.Get(context.Background(), l.key).Val())) }
 
 func (l *renewalLog) observing(connect func() redis.UniversalClient) func() redis.UniversalClient {
 	return func() redis.UniversalClient {
@@ -67,9 +66,9 @@ func (l *renewalLog) mayRenew(cmd redis.Cmder) bool {
 		return hasToken || tokenIsUnknown || mayBuildKey
 	}
 	return hasToken || slices.ContainsFunc(realredis.KeysOf(command), func(i int) bool {
-		key := command[i]
-		setsTTL, isCompanion := strings.Contains(cmd.Name(), "expire"), strings.Contains(key, nameOfSample)
-		extendsCompanion, mayMeanLock := setsTTL && isCompanion, setsTTL || isCompanion || key == ""
+		key, setsTTL := command[i], strings.Contains(cmd.Name(), "expire") || cmd.Name() == "getex"
+		extendsCompanion := setsTTL && strings.Contains(key, l.key)
+		mayMeanLock := setsTTL || key == "" || strings.Contains(key, nameOfSample)
 		missesLock := mayMeanLock && l.observer.Exists(context.Background(), key).Val() == 0
 		return key == l.key || extendsCompanion || missesLock
 	})

@@ -165,7 +165,7 @@ func TestProgramWhoseKeyLacksTheNameIsNotJudged(t *testing.T) {
 			t.Parallel()
 			c := concludeLock(t, renewingProgram(t, "", bug))
 			require.Equal(t, verdict.NotJudged, c.Verdict)
-			require.Contains(t, c.Reason, "contains the lock's name unchanged")
+			require.Contains(t, c.Reason, "must consist of constant text and the name")
 			require.Contains(t, c.Reason, c.Key[:16])
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -57,7 +58,7 @@ func replayOnServer(t *testing.T, subject locks.Subject, race string) conclusion
 // onRealServer runs extra before each attempt, but only in the races on the server, so that no trial can warn of it.
 func onRealServer(extra func(context.Context, *redis.Client, string)) locks.Subject {
 	return toy.Locker{Take: func(ctx context.Context, l *toy.Locker, ttl time.Duration) (bool, error) {
-		if client := l.Client.(*redis.Client); strings.Contains(l.Key, "lab-") && strings.Contains(l.Key, "-order") {
+		if client := l.Client.(*redis.Client); strings.HasSuffix(os.Getenv("REDIS_URL"), client.Options().Addr) {
 			extra(context.WithoutCancel(ctx), client, l.Key)
 		}
 		n, err := l.Attempt(ctx, ttl)
@@ -75,6 +76,16 @@ func TestNoCommandReachesTheUsersKeys(t *testing.T) {
 		"a key in KEYS":   func(ctx context.Context, c client, own string) { c.Eval(ctx, "return 1", []string{own, "stock"}) },
 		"a script's text": func(ctx context.Context, c client, _ string) { c.Eval(ctx, "redis.call('INCR', 'stock')", nil) },
 		"WithTimeout":     func(ctx context.Context, c client, _ string) { c.WithTimeout(time.Second).Del(ctx, "stock") },
+		"a script's second key": func(ctx context.Context, c client, own string) {
+			c.Eval(ctx, `redis.pcall("del", KEYS[1], "stock")`, []string{own})
+		},
+		"a script with both keys in its text": func(ctx context.Context, c client, own string) {
+			c.Set(ctx, own+":info", "must be deleted after the run", 0)
+			c.Eval(ctx, fmt.Sprintf("redis.call('rename', '%s', 'stock')", own), nil)
+		},
+		"a search in a script": func(ctx context.Context, c client, _ string) {
+			c.Eval(ctx, "for _, key in ipairs(redis.call('keys', 'stock')) do redis.call('del', key) end", nil)
+		},
 		"a goroutine": func(ctx context.Context, c client, _ string) {
 			time.AfterFunc(300*time.Millisecond, func() { c.Del(ctx, "stock") })
 		},
@@ -115,6 +126,14 @@ func TestNoCommandReachesTheUsersKeys(t *testing.T) {
 		}}.Subject(), "misdelete")
 		require.Contains(t, c.Reason, `the key "stock"`)
 	})
+	t.Run("a key that the release computes", func(t *testing.T) {
+		useServerWithData(t)
+		c := replayOnServer(t, toy.Locker{Give: func(ctx context.Context, l *toy.Locker) error {
+			const release = ifOwner + "redis.call('SET', ARGV[2], ARGV[1]) return redis.call('DEL', KEYS[1])"
+			return l.Client.Eval(ctx, release, []string{l.Key}, l.Token, "stock").Err()
+		}}.Subject(), "misdelete")
+		require.Contains(t, c.Reason, `the key "stock"`)
+	})
 	t.Run("a program", func(t *testing.T) {
 		useServerWithData(t)
 		s := programSession(t, CommandFor(t, RenewingPrefix+"only has a heartbeat"))
@@ -147,7 +166,14 @@ func TestKeyWithoutTheNameIsNotJudgedOnTheUsersServer(t *testing.T) {
 			useServerWithData(t)
 			c := replayOnServer(t, withKey(toy.Locker{}, keyOf), "misdelete")
 			require.Equal(t, verdict.NotJudged, c.Verdict, c.Last().Story)
-			require.Contains(t, c.Reason, fmt.Sprintf("build %.40q from the name", keyOf(nameOfSample)))
+			require.Contains(t, c.Reason, fmt.Sprintf("the key %.40q must consist of", keyOf(nameOfSample)))
+		})
+	}
+	for _, format := range []string{"orders:lock:%s", "%s:order-lock"} {
+		t.Run(format, func(t *testing.T) {
+			useServerWithData(t)
+			c := replayOnServer(t, withKey(toy.Locker{}, func(name string) string { return fmt.Sprintf(format, name) }), "misdelete")
+			require.Equal(t, verdict.Holds, c.Last().Verdict, "%s%s", c.Last().Reason, c.Last().Story)
 		})
 	}
 	t.Run("a violation in the simulation counts", func(t *testing.T) {

@@ -140,8 +140,8 @@ func (r *realTime) watchLoss(h *holder, ttl time.Duration) {
 	}()
 }
 
-// InCall reports whether the first process is in a call. The program must be in real time.
-func (p *Program) InCall() bool { return p.inRealTime[0].inCall.Load() }
+// InCall returns a function that reports whether the first process of this run in real time is in a call.
+func (p *Program) InCall() func() bool { return p.inRealTime[0].inCall.Load }
 
 // SendsBetweenCalls returns why a program that sends this command between two calls cannot be simulated.
 func SendsBetweenCalls(command string) string {

@@ -68,8 +68,8 @@
 //     That includes a watchdog that stops with Lock's context, which the judge cancels once Lock has returned.
 //   - A goroutine that each acquisition leaves behind can pass if its later commands don't name the lock. The result then
 //     lists rules that seem unrelated, and SHOW=all RULES=all shows where the goroutine was started.
-//   - A heartbeat counts as a watchdog if it has the owner token, or the lock's name in a script, an EXPIRE or a missing
-//     key. The lock is then expected to keep its lease, and is BROKEN. Turn the heartbeat off in the adapter.
+//   - A heartbeat counts as a watchdog if it has the owner token, extends a key that contains the lock's key, or has the
+//     lock's name in a script or a missing key. The lock is then expected to keep its lease, so turn the heartbeat off.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock. Renew every
 //     third of the TTL.
 //   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses a TTL below

@@ -144,7 +144,7 @@ func (b *backend) recordKeys(cmds []redis.Cmder) {
 	defer b.mu.Unlock()
 	for _, cmd := range cmds {
 		for _, arg := range cmd.Args() {
-			if text, ok := arg.(string); ok && strings.Contains(text, b.runName) {
+			if text, ok := arg.(string); ok && Guard([]string{"del", text}, b.runName) == nil {
 				b.touched[text] = true
 			}
 		}

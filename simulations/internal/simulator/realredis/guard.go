@@ -1,6 +1,7 @@
 package realredis
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"regexp"
@@ -30,15 +31,19 @@ func Guard(command []string, lock string) error {
 		}
 	}
 	for _, call := range callInScript.FindAllStringSubmatch(strings.Join(command, " "), -1) {
-		if err := Guard(strings.Fields(call[1]+" "+call[2]), lock); err != nil {
+		args := strings.Split(call[1], ",")
+		for i, arg := range args {
+			args[i] = cmp.Or(constant.ReplaceAllString(arg, "$1"), lock) // what the script computes gets the benefit of the doubt
+		}
+		if err := Guard(args, lock); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// callInScript finds the command of a call in a script, and its first argument if that is a constant.
-var callInScript = regexp.MustCompile(`call\s*\(\s*['"](\w+)['"](?:\s*,\s*['"]([^'"]*)['"]\s*[,)])?`)
+var callInScript = regexp.MustCompile(`(?:\.p|\b)call\s*\(([^()]*)`)   // its group has the arguments, up to a parenthesis
+var constant = regexp.MustCompile(`(?s)^\s*['"]([^'"]*)['"]\s*$|^.*$`) // its group is empty for any other argument
 
 // guardedConn fails the run instead of sending a forbidden command. A hook would not do, because WithTimeout drops it.
 type guardedConn struct {
@@ -105,7 +110,7 @@ func KeysOf(command []string) (indexes []int) {
 		first, end = at+1, at+1+min(count, len(command))
 	}
 	switch strings.ToLower(command[0]) {
-	case "script", "function", "publish", "spublish", "pubsub", "echo", "ping", "info", "keys", "scan", "wait", "waitaof",
+	case "script", "function", "publish", "spublish", "pubsub", "echo", "ping", "info", "scan", "wait", "waitaof",
 		"config", "cluster", "flushall", "flushdb", "hello", "auth", "client", "command",
 		"subscribe", "psubscribe", "ssubscribe", "unsubscribe", "punsubscribe", "sunsubscribe":
 		return nil
