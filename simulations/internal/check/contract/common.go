@@ -225,10 +225,13 @@ func (rt *ruleTest) unlockWhileCut() {
 	p.wire.Mend()
 	rt.mustLock(p, lease)
 	p.wire.Cut()
-	for range 2 {
+	for i, what := range []string{"Unlock without a connection", i18n.Mark("a second Unlock after the first one has failed")} {
 		err := p.Unlock(rt.ctx)
-		rt.isError(err, ErrCut, "Unlock without a connection")
-		rt.notError(err, rt.errs.NotHeld, "Unlock without a connection")
+		if i > 0 && matches(err, rt.errs.NotHeld) {
+			rt.observed = cause.ForgetsToken
+		}
+		rt.isError(err, ErrCut, what)
+		rt.notError(err, rt.errs.NotHeld, what)
 	}
 	_, err = p.TryLock(rt.ctx, lease)
 	rt.isError(err, rt.errs.Held, "TryLock after Unlock could not reach Redis")

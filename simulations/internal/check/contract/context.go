@@ -215,7 +215,10 @@ func (rt *ruleTest) partitioned() {
 	time.Sleep(lease / 2) // at least one renewal
 	p.wire.Cut()
 	expires := (time.Since(acquired) + rt.remaining()).Round(time.Millisecond)
-	rt.awaitLoss(held, lease, situation)
+	rt.observed = cause.NoCancel // if the next check fails
+	rt.awaitCancel(held, lease, situation)
+	rt.observed = ""
+	rt.hasCause(held, rt.errs.Lost, situation)
 	if cancelled := time.Since(acquired).Round(time.Millisecond); rt.remaining() <= 0 {
 		rt.observed = cause.LateCancel
 		rt.fail("Context "+situation, i18n.Sprintf("it to be cancelled before the lease expired at %s", expires),

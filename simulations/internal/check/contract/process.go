@@ -2,12 +2,14 @@ package contract
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"sync/atomic"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 
+	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/simulator/stacktrace"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
@@ -22,6 +24,7 @@ type process struct {
 	transcript *transcript
 	acquired   atomic.Bool           // at least once
 	unlockErr  atomic.Pointer[error] // the result of the last Unlock; nil before the first one
+	meanwhile  chan func()           // see beforeReplies
 }
 
 // process starts another process that uses the lock.
@@ -36,12 +39,30 @@ func (rt *ruleTest) processWith(client redis.UniversalClient, name string) *proc
 	if subject.As != nil && rt.processes > 0 {
 		subject = subject.As(rt.processes)
 	}
-	p := &process{client: client, letter: string(rune('A' + rt.processes)), transcript: rt.transcript}
+	p := &process{client: client, letter: string(rune('A' + rt.processes)), transcript: rt.transcript, meanwhile: make(chan func(), 2*commandsPerCall)}
 	rt.processes++
 	p.Locker = subject.New(p.client, name)
+	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
+		err := send(ctx, cmds)
+		if !redis.HasErrorPrefix(err, "NOSCRIPT") { // otherwise, the client sends the script's text next
+			select {
+			case action := <-p.meanwhile:
+				action()
+			default:
+			}
+		}
+		return err
+	}))
 	rt.transcript.recordCommands(p.letter, p.client) // before the wire, so that it sees the faults
 	p.wire = NewWire(rt.t, p.client)
 	return p
+}
+
+// beforeReplies skips some commands, and then runs one action per command: after its line in the transcript, before its reply.
+func (p *process) beforeReplies(skipped int, actions ...func()) {
+	for _, action := range append(slices.Repeat([]func(){func() {}}, skipped), actions...) {
+		p.meanwhile <- action
+	}
 }
 
 // lockOf returns a lock of process A with any client and name. It has no wire.

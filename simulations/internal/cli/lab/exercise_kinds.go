@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/internal/check/shopcheck"
 	"redislocklab/simulations/internal/course/workshop"
 	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
@@ -79,6 +80,9 @@ func checkLine(e workshop.Exercise, f findings.Finding) string {
 func checkName(e workshop.Exercise, f findings.Finding) string {
 	if f.Race != "" || e.IsHandler() { // the reader types these names
 		return f.Step
+	}
+	if f.Bounds != nil && f.Bounds.Faults == 0 && f.Verdict == verdict.Broken && f.HasEvent(trace.Lost) {
+		return i18n.Text("an interleaving in which a paused command times out") // its bounds say "no fault"
 	}
 	return f.Title()
 }

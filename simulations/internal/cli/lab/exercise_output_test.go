@@ -214,6 +214,7 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 	testlevel.Long(t)
 	const pexpire = "redis.call('PEXPIRE', KEYS[1], ARGV[2])"
 	const endOfNilAdvice = `0ifitdidn't\.|没有修改就返回0。`
+	const afterError = "case err != nil: // try again in the next iteration"
 	replace := strings.NewReplacer
 	tokenInNew := replace("rand.Text()", "l.own", "&Lock{", "&Lock{own: rand.Text(), ", "type Lock struct {", "type Lock struct { own string")
 	mistakes := map[int][]struct {
@@ -234,8 +235,13 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 		4: {
 			{replace("Publish(ctx, key(l.name)", "Publish(ctx, l.name"), `LockandUnlock\.|频道名。`},
 			{replace("return l.client.Publish", "return nil //"), `(wakeit\.|唤醒它。).*SUBSCRIBE.*unlock.lua.*<-`},
+			{replace("\t\tselect {", "if left < 0 { l.client.Del(ctx, key(l.name)) }\nselect {"), `PTTLlock:\{stock\}->-2.*testSET.*ADEL`},
+			{replace("l.release(ctx, l.token)", `l.release(ctx, l.token); l.token = ""`), `clearthetoken\.|不要清除唯一标识。`},
 		},
 		5: {
+			{replace(afterError, "case err != nil: return"), `tryagain.*afteranerror\.|再续期.*重置它。`},
+			{replace(afterError, "case err != nil: expiry.Reset(timeLeft(sent, ttl))"), `afteranerror\.|重置它。`},
+			{replace(afterError, "case err != nil: l.client.PExpire(context.Background(), key(l.name), ttl)"), `commandtimesout.*noreply|因暂停而超时`},
 			{replace("return "+pexpire, pexpire), `iftheymatch\.|PEXPIRE的结果。`},
 			{replace("return "+pexpire, pexpire+" return"), endOfNilAdvice},
 		},

@@ -29,12 +29,11 @@
 // and exercise 5 loses up to five of its watchdog's replies in a row. Another holder's key must keep its value and its TTL, and
 // only a renewal extends a lease. In exercises 3, 4, 5, 7 and 8, a cleanup or a fallback must also be atomic, whichever request or
 // reply is lost. Exercises 9 to 13 lose any one reply while the next buyer arrives. It is safe to return the error, to repeat
-// a command that checks the owner token, or to clean up with the release script.
+// a command that checks the owner token, or to clean up with the release script. A waiter may not change a newcomer's key either.
 //
 // # What is not checked
 //
-// Exercises 2 and 7 accept an owner token made from the clock's nanoseconds. The exploration of errors doesn't call Lock, so
-// it misses a cleanup in Lock itself that compares the token with one command and deletes the key with another.
+// Exercises 2 and 7 accept an owner token made from the clock's nanoseconds.
 //
 // Exercises 4 and 5 require less than their stages, and have shorter answers: a waiter need not recover from a lost reply.
 // Polling solves step 1 of exercise 4, and passes exercise 5. Step 2 of exercise 4 allows 12 commands in a wait of 9 seconds, not

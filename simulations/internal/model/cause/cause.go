@@ -113,6 +113,8 @@ const (
 	BreaksIn         Cause = "breaks-in"          // TryLock disregards the holder once it stops retrying
 	SlowUnlock       Cause = "slow-unlock"        // Unlock waits for the next renewal
 	LateCancel       Cause = "late-cancel"        // renewals fail at once, and Context outlasts the lease
+	NoCancel         Cause = "no-cancel"          // a renewal has failed, and Context is never cancelled
+	ForgetsToken     Cause = "forgets-token"      // after a failed Unlock, the next one has returned ErrNotHeld
 	NoRenewal        Cause = "no-renewal"         // the holder has sent nothing since it acquired the lock
 	NoRetry          Cause = "no-retry"           // the holder has sent nothing since a renewal failed
 	TimerNotMoved    Cause = "timer-not-moved"    // every renewal has succeeded, but Context is cancelled after the first lease

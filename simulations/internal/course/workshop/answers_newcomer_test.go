@@ -1,0 +1,61 @@
+package workshop
+
+import (
+	"fmt"
+	"testing"
+
+	"redislocklab/simulations/internal/support/testlevel"
+)
+
+func TestWaiterLeavesAnotherHoldersKeyAlone(t *testing.T) {
+	testlevel.Long(t)
+	const (
+		inLock   = "key after Lock lost a reply: expected it to stay"
+		detached = "ctx = context.WithoutCancel(ctx)\n"
+	)
+	var all []answer
+	for _, exercise := range []int{4, 5, 8} {
+		// It takes a key with a fresh lease for its own.
+		notAtomic := afterFailedWait(exercise, "a cleanup in Lock with two commands",
+			"if left := l.client.PTTL(ctx, key(l.name)).Val(); left > ttl/2 && left <= ttl { "+deleteKey+" }")
+		notAtomic.transcript = "PTTL lock:{stock} -> 800ms"
+		late := afterFailedSet(exercise, "a cleanup only after the deadline",
+			"if _, limited := ctx.Deadline(); limited && ctx.Err() != nil && err != ctx.Err() {\n"+detached+deleteKey+"\n}")
+		late.transcript = "gets that error only now"
+		all = append(all, failing(inLock, notAtomic),
+			afterFailedWait(exercise, "a cleanup in Lock with the release script", deleteIfOurs+`[]string{key(l.name)}, "mine")`))
+		all = append(all, failing(inLock, late))
+	}
+	for _, write := range []string{deleteKey, "l.client.PExpire(ctx, key(l.name), ttl)"} {
+		all = append(all, answer{
+			exercise: 4, name: "after a negative PTTL, " + write, solved: true,
+			edits:  []edit{{"PTTL(ctx, key(l.name)).Result()", "PTTL(ctx, key(l.name)).Result()\nif left < 0 { " + write + " }"}},
+			breaks: "the rest of the contract", rule: "has just seen that the lock is free",
+			transcript: "PTTL lock:{stock} -> -2\n    0s test SET", // in the order in which Redis saw them
+		})
+	}
+	checkAnswers(t, all)
+}
+
+func TestTryLockMayTryAFewTimes(t *testing.T) {
+	testlevel.Long(t)
+	var all []answer
+	for exercise, acquire := range map[int]string{1: "l.acquire(ctx, ttl)", 2: "l.acquire(ctx, token, ttl)", 3: "l.acquire(ctx, token, ttl)"} {
+		for tries, pause := range map[int]string{3: "100 * time.Millisecond", 5: "20 * time.Millisecond"} {
+			again := fmt.Sprintf("\nfor try := 1; try < %d && err == nil && !taken; try++ {\ntime.Sleep(%s)\ntaken, err = %s\n}", tries, pause, acquire)
+			all = append(all, answer{exercise: exercise, name: fmt.Sprint(tries, " tries"), solved: true, edits: []edit{{acquire, acquire + again}}})
+		}
+	}
+	checkAnswers(t, all)
+}
+
+// Each piece of advice leads back to the exercise's answer.
+func TestAdviceAfterAFailedCommand(t *testing.T) {
+	testlevel.Long(t)
+	returns, resets := afterFailedRenewal("a watchdog that returns", "return"), afterFailedRenewal("an error moves the timer", resetTimer)
+	returns.breaks, returns.advice = "the rules of step 3", "try again at the next third"
+	resets.breaks, resets.advice = "the rules of step 3", "Only a successful renewal moves the timer"
+	forgets := afterFailedRelease(4, "Unlock forgets its token", `l.token = ""`)
+	forgets.breaks, forgets.story, forgets.advice = "the contract", "a second Unlock", "before you clear the token"
+	checkAnswers(t, []answer{returns, resets, forgets})
+}
