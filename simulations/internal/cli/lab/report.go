@@ -109,7 +109,9 @@ func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page 
 		page.Tables = []report.Table{table}
 	}
 	for _, f := range c.Explorations {
-		page.Orders, page.Bounds = append(page.Orders, r.run(f)), c.Explorations[0].Bounds.String()
+		run := r.run(f)
+		run.Search = i18n.Sprintf("%s, in %s", promiseNames(f, f.Checked...), f.Bounds)
+		page.Orders = append(page.Orders, run)
 	}
 	for _, f := range c.Violations {
 		run := r.run(f)

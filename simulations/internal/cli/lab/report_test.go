@@ -14,11 +14,14 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/check/races"
 	"redislocklab/simulations/internal/cli/report"
+	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/testlevel"
 	"redislocklab/simulations/internal/ui/commands"
 )
@@ -152,4 +155,17 @@ func (*Lock) TryLock(context.Context, time.Duration) (bool, error) { panic("no l
 func (*Lock) Unlock(context.Context) error { return nil }
 `), 0o644))
 	return folder
+}
+
+func TestPageSaysWhatEachSearchChecked(t *testing.T) {
+	first, second := explorer.Bounds{Faults: 1}, explorer.Bounds{Actors: 3}
+	c := conclusion.Conclusion{Folder: "mine", Explorations: []findings.Finding{
+		{Bounds: &first, Checked: []oracle.Invariant{oracle.OwnerOnly, oracle.NoOrphan}, Verdict: verdict.Holds, Schedules: 5},
+		{Bounds: &second, Checked: []oracle.Invariant{oracle.NoOrphan}, Verdict: verdict.Stopped, Schedules: 7},
+	}}
+	var page strings.Builder
+	require.NoError(t, newLab(t).lockPage(userlock.Lock{}, c).Write(&page))
+	require.NotContains(t, page.String(), "search covered")
+	require.Regexp(t, `>owner-only, no-orphan, in `+first.String()+`<.*5 schedules, no violation`, page.String())
+	require.Regexp(t, `>no-orphan, in `+second.String()+`<.*stopped early, after 7 schedules`, page.String())
 }

@@ -20,6 +20,7 @@ import (
 type Game struct {
 	Lock    string      `json:"lock"`
 	Promise string      `json:"promise"` // to break, with its meaning
+	Kept    string      `json:"kept"`    // says that the lock keeps its own promises; "" if it breaks one
 	Command string      `json:"command"` // that repeats a run, with exampleSchedule
 	States  []gameState `json:"states"`
 }
@@ -56,6 +57,9 @@ func Games(t *testing.T) (all []Game) {
 		g := Game{
 			Lock: lock.Name, Promise: string(promise) + ": " + promise.Meaning(),
 			Command: commands.Make("replay", commands.Stage(lock.Name), exampleSchedule, "", string(promise)),
+		}
+		if own := oracle.Promises(lock); !slices.Contains(own, promise) {
+			g.Kept = i18n.Sprintf("This lock never made that promise. It keeps its own in every interleaving of this game: %s.", commands.List(own))
 		}
 		for _, state := range explorer.StateGraph(t, lock, explorer.Bounds{Check: []oracle.Invariant{promise}}) {
 			next := gameState{}

@@ -48,6 +48,9 @@ function solve({ states }, from) {
 
 const gameFragment = (game, path) => `#play=${game.lock}&moves=${path.map(move => move.step).join('')}`;
 
+// reachedByPlayer is the fragment of the latest position to which the player has made every move.
+let reachedByPlayer = '';
+
 // showGame shows a game, or hides all if there is none.
 function showGame(played) {
   if (!games.length) return;
@@ -57,12 +60,16 @@ function showGame(played) {
   const { game, path, state } = played;
   byID('game-lock').value = game.lock;
   byID('game-promise').textContent = game.promise;
+  byID('game-kept').textContent = game.kept;
   byID('game-command').textContent = game.command.replace('AB', path.map(move => move.step).join(''));
   byID('game-command').parentElement.hidden = path.length === 0;
   const rows = [];
-  let clock = 0;
+  let clock = 0, owner;
   for (const move of path) {
-    for (const event of move.events ?? []) rows.push(eventRow(clock + (event.at ?? 0), event));
+    for (const event of move.events ?? [{ at: move.takes, text: move.does, owner }]) {
+      rows.push(eventRow(clock + (event.at ?? 0), event));
+      owner = event.owner;
+    }
     clock += move.takes ?? 0;
   }
   if (state.broken) rows.at(-1).className = 'conflict';
@@ -71,7 +78,8 @@ function showGame(played) {
   byID('game-moves').replaceChildren(state.moves ? localize('Next step: ') : '', ...(state.moves ?? []).map(move => moveButton(move, gameFragment(game, [...path, move]))));
   const status = byID('game-status');
   status.className = state.broken ? 'BROKEN' : '';
-  status.textContent = state.broken ? localize('%s You won in %s moves.', state.broken, path.length)
+  const ending = reachedByPlayer === gameFragment(game, path) ? localize('You won in %s moves.', path.length) : localize('This took %s moves.', path.length);
+  status.textContent = state.broken ? `${state.broken} ${ending}`
     : state.moves ? '' : localize('Both processes finished without breaking the promise. Undo a few moves and try another order.');
   byID('game-undo').disabled = byID('game-restart').disabled = path.length === 0;
   byID('game-hint').disabled = byID('game-solve').disabled = Boolean(state.broken);
@@ -93,6 +101,7 @@ function moveButton(move, fragment) {
   const button = document.createElement('button');
   button.textContent = move.does;
   button.addEventListener('click', () => {
+    if (currentGame().path.length === 0 || reachedByPlayer.startsWith(location.hash)) reachedByPlayer = fragment;
     location.hash = fragment; // which replaces all buttons
     addEventListener('hashchange', () => (byID('game-moves').querySelector('button') ?? byID('game-undo')).focus(), { once: true });
   });
@@ -115,12 +124,15 @@ if (games.length) {
     const { game, at } = currentGame(), solution = solve(game, at);
     byID('game-status').textContent = solution ? localize('Moves needed to win: %s. Try this next: %s.', solution.length, solution[0].does)
       : localize('You can no longer break the promise from here. Undo a few moves.');
+    scrollToShow([byID('game-status')]);
   });
   byID('game-solve').addEventListener('click', () => {
     const { game, path, at } = currentGame(), rest = solve(game, at);
+    reachedByPlayer = rest && reachedByPlayer.startsWith(location.hash) ? location.hash : ''; // even if the player has won this way before
     location.hash = gameFragment(game, rest ? [...path, ...rest] : solve(game, 0));
-    if (rest) return;
-    const note = localize('Your moves could no longer win, so this solution replaces them.');
-    addEventListener('hashchange', () => byID('game-status').prepend(note, ' '), { once: true }); // after showGame
+    addEventListener('hashchange', () => { // after showGame
+      if (!rest) byID('game-status').prepend(localize('Your moves could no longer win, so this solution replaces them.'), ' ');
+      scrollToShow([byID('game-status')]);
+    }, { once: true });
   });
 }

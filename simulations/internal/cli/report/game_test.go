@@ -43,7 +43,7 @@ func TestGameIsWonOnEveryLock(t *testing.T) {
 		before := run[game](c, readGame)
 		require.Len(t, before.Moves, 2, "A and B can begin")
 		solved := run[game](c, clickAndRead, readGame, `document.getElementById('game-solve')`)
-		require.Contains(t, solved.Status, "You won")
+		require.Contains(t, solved.Status, "This took", "the player has made no move")
 		require.Empty(t, solved.Moves)
 		_, schedule, _ := strings.Cut(solved.Command, "SCHEDULE=")
 		schedule, arguments, _ := strings.Cut(schedule, " ")
@@ -90,6 +90,9 @@ func TestEveryPositionIsDrawn(t *testing.T) {
 				showGame(parseGame(gameFragment(game, path).slice(1)));
 				const moves = game.states[at].moves ?? [];
 				if (byID('game-moves').querySelectorAll('button').length !== moves.length) throw Error(gameFragment(game, path));
+				const takes = path.reduce((sum, move) => sum + (move.takes ?? 0), 0), rows = byID('game-run').tBodies[0].rows;
+				const showsTime = path.at(-1)?.events || path.length === 0 || Math.abs(parseFloat(rows[rows.length - 1].textContent) - takes) < .001;
+				if (rows.length < path.length || !showsTime) throw Error('a move is not shown: ' + gameFragment(game, path));
 				for (const move of moves) if (!paths.has(move.next)) paths.set(move.next, [...path, move]);
 			}
 			return paths.size;
@@ -114,7 +117,7 @@ func TestHintsLeadToAWin(t *testing.T) {
 			require.Less(t, moves, 30, at.Hash)
 			at = run[game](c, clickAndRead, readGame, advisedMove)
 		}
-		require.Contains(t, at.Status, "You won", at.Hash)
+		require.Equal(t, !strings.Contains(start, "moves="), strings.Contains(at.Status, "You won"), "%s: %s", at.Hash, at.Status)
 	}
 	require.Empty(t, c.console)
 }
@@ -126,6 +129,27 @@ func TestShortestSolutionSaysIfItReplacesMoves(t *testing.T) {
 		solved := run[game](c, clickAndRead, readGame, `byID('game-solve')`)
 		require.Equal(t, replaces, !strings.Contains(solved.Hash, "&moves="+moves), solved.Hash)
 		require.Equal(t, replaces, strings.Contains(solved.Status, "replaces them"), solved.Status)
-		require.Contains(t, solved.Status, "You won")
+		require.NotContains(t, solved.Status, "You won")
+	}
+}
+
+func TestNoCreditForAMoveOfTheSolution(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.open(file, "play=stage2_owner_token")
+	run[game](c, clickAndRead, readGame, `document.querySelector('#game-moves button')`)
+	solved := run[game](c, clickAndRead, readGame, `byID('game-solve')`)
+	run[game](c, clickAndRead, readGame, `byID('game-undo')`)
+	again := run[game](c, clickAndRead, readGame, `[...byID('game-moves').children].find(move => move.textContent.includes('DEL'))`)
+	require.Equal(t, solved.Hash, again.Hash)
+	require.NotContains(t, again.Status, "You won")
+}
+
+func TestGameSaysIfTheLockNeverMadeThePromise(t *testing.T) {
+	c, file, page := startLab(t)
+	for i, stage := range simulations.Stages() {
+		c.open(file, "play="+stage.Name)
+		keepsItsOwn := page.Orders[i].Verdict == verdict.Holds
+		require.Equal(t, stage.Name, page.Orders[i].Lock)
+		require.Equal(t, keepsItsOwn, strings.Contains(run[string](c, `byID('game').innerText`), "never made that promise"), stage.Name)
 	}
 }

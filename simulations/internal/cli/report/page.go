@@ -1,8 +1,8 @@
 // Package report writes everything that the lab can show into one HTML page. The page needs no network.
 // Without JavaScript it shows all runs, one below the other. Start with run.go, which runs the races; source.go
 // finds the source code of their commands. This file has the races that the page shows first, and writes the page:
-// page.html.tmpl has its structure, state.js finds the run that the URL names, and page.js shows it. narrate.go
-// writes the status line's sentences. The files whose names begin with "shop" add the runs of the ticket shop.
+// page.html.tmpl has its structure, state.js finds the run that the URL names, page.js shows it, and scroll.js
+// brings it into view. narrate.go writes the status line's sentences. The files named shop.* add the ticket shop.
 //
 // In the source code, a frame marks the line that sent the latest command, or that caused the violation. "In between" lists what
 // happened between two commands of one process. .github/workflows/site.yml can publish the page after every push.
@@ -31,9 +31,8 @@ type Page struct {
 	Notes      []string    // texts at the top, such as a message of the Go runtime
 	Highlights []Highlight // the page opens with the first one, unless Lab chose another
 	Tables     []Table
-	Orders     []Run  // the result of the explorer, for each lock
-	Bounds     string // of these explorations; "": the defaults of the explorer
-	Asked      []Run  // additional schedules, which the start page does not list
+	Orders     []Run // the result of the explorer, for each lock
+	Asked      []Run // additional schedules, which the start page does not list
 	Games      []Game
 
 	shop    [][]shopRun // a row for each handler, and a column for each situation
@@ -58,6 +57,8 @@ var (
 	stateScript string
 	//go:embed page.js
 	pageScript string
+	//go:embed scroll.js
+	scrollScript string
 	//go:embed game.html.tmpl
 	gameTemplate string
 	//go:embed game.js
@@ -89,7 +90,7 @@ func pageTemplates() *template.Template {
 
 // script returns the script of the page, after the translations of its messages.
 func script() string {
-	source := stateScript + gameScript + shopScript + pageScript
+	source := stateScript + gameScript + shopScript + scrollScript + pageScript
 	translations := map[string]string{}
 	for _, message := range i18n.ScriptMessages(source) {
 		if translation := i18n.Lookup(message); translation != message {

@@ -2,6 +2,7 @@
 
 // render shows an error, a game, or the current step of one or two runs.
 function render() {
+  renderedHash = location.hash;
   let view = {}, game, error = '';
   try {
     game = parseGame(location.hash.slice(1));
@@ -57,6 +58,7 @@ function layOut(run, side, view, positions, divergence) {
   const label = run.svg.querySelector('.part');
   label.style.display = divergence >= 0 && divergence < drawn ? '' : 'none';
   label.setAttribute('transform', `translate(0 ${(positions[divergence] ?? 0) - 17})`);
+  run.svg.style.setProperty('--share', run.svg.viewBox.baseVal.width / Math.max(...view.shown.map(({ svg }) => svg.viewBox.baseVal.width)));
   run.svg.setAttribute('viewBox', `0 0 ${run.svg.viewBox.baseVal.width} ${end}`);
 }
 
@@ -130,7 +132,7 @@ const addressOf = ([run, other]) => run.element.id + (other ? `&beside=${other.e
 
 // navigate shows another view. It adds no entry to the browser's history, so that Back leaves the run.
 function navigate({ shown, current }) {
-  history.replaceState(null, '', `#${addressOf(shown)}${current ? `&step=${current}` : ''}`);
+  history.replaceState(history.state, '', `#${addressOf(shown)}${current ? `&step=${current}` : ''}`);
   render();
 }
 
@@ -140,57 +142,20 @@ function compareWith(other) {
   const step = rows.slice(0, current).findLast(row => row[0] !== undefined)?.[0] ?? 0;
   const hasStep = 'step' in parseParameters(location.hash.slice(1));
   navigate({ shown, current: hasStep && mergeSteps(shown).findIndex(row => row[0] === step) + 1 });
-  revealOpened();
+  revealStep(shown);
 }
 
 // moveTo reports whether the target is another row.
 function moveTo(target) {
   const view = currentView(), current = view.shown && targetRow(view, target);
   if (current) navigate({ ...view, current });
-  if (view.shown && leadsSomewhere(view, target)) reveal(view.shown.filter(run => run.broken || target !== 'break'), true);
+  if (view.shown && leadsSomewhere(view, target)) revealStep(view.shown.filter(run => run.broken || target !== 'break'));
   return Boolean(current);
 }
 
-// heightOnScreen returns how much of a run is on the screen. If none of it is, the result is minus its distance.
-function heightOnScreen({ element }) {
-  const { top, bottom } = element.getBoundingClientRect();
-  return Math.min(bottom, innerHeight) - Math.max(top, 0);
-}
-
-// reveal scrolls just far enough to bring the runs' current step onto the screen, above the controls. With withSource, it
-// includes the marked source lines if there is room. If the runs are below each other, it follows the one on the screen.
-function reveal(shown, withSource) {
-  const sideBySide = matchMedia('(min-width: 48rem)').matches, margin = 8;
-  const followed = sideBySide ? shown : shown.toSorted((a, b) => heightOnScreen(b) - heightOnScreen(a)).slice(0, 1);
-  const steps = followed.flatMap(({ element, steps }) => {
-    const atEnd = steps.at(-1).group.matches('.current');
-    return [element.querySelector('.current .r'), atEnd && element.querySelector('.outcome')];
-  });
-  const lines = withSource && sideBySide ? followed.map(({ element }) => element.querySelector('.source .current')) : [];
-  const limits = marks => { // the least and the most that may be scrolled
-    const boxes = marks.filter(Boolean).map(mark => mark.getBoundingClientRect()), room = innerHeight - byID('controls').offsetHeight;
-    return [Math.max(...boxes.map(box => box.bottom)) + margin - room, Math.min(...boxes.map(box => box.top)) - margin];
-  };
-  let [least, most] = limits([...steps, ...lines]);
-  if (least > most) [least, most] = limits(steps);
-  scrollBy(0, Math.min(Math.max(least, 0), most));
-}
-
-// revealOpened reveals the step that a URL opens at. It leaves the page alone if the reader needs something else first:
-// a section, a note, the summary of their own lock, or on a phone the run's heading.
-function revealOpened() {
-  const fragment = location.hash.slice(1), startsWithSummary = fragment === '' && !byID('about');
-  if (sections.includes(fragment) || !byID('note').hidden || startsWithSummary || isNarrow()) return;
-  reveal(currentView().shown ?? []);
-}
-
-// isNarrow reports whether the screen is a phone's, on which a run takes several screens.
-const isNarrow = () => matchMedia('(max-width: 40rem)').matches;
-
-// leadsSomewhere reports whether a button has an effect. On a narrow screen, the violation may be out of sight even if it
-// is the current row.
+// leadsSomewhere reports whether a button has an effect. The violation may be out of sight even if it is the current row.
 function leadsSomewhere(view, target) {
-  return targetRow(view, target) !== undefined || (target === 'break' && isNarrow() && view.shown.some(run => run.broken));
+  return target === 'break' ? view.shown.some(run => run.broken) : targetRow(view, target) !== undefined;
 }
 
 function currentView() {
@@ -208,20 +173,17 @@ addEventListener('keydown', event => {
   if (!currentView().shown?.some(isBeingRead)) return;
   if (moveTo(target) || inList) event.preventDefault();
 });
-byID('controls').addEventListener('click', event => moveTo(event.target.dataset.target));
+byID('controls').addEventListener('click', ({ target: button, detail: clicks }) => {
+  const { target } = button.dataset, mayRepeat = clicks > 0 && ['back', 'next'].includes(target); // without moving the pointer
+  if (mayRepeat) keepInPlace(button, () => moveTo(target)); else moveTo(target);
+});
 byID('compare').addEventListener('change', event => compareWith(runs.find(run => run.element.id === event.target.value)));
 
-// The browser can't restore the position after Back, because the runs above the tables have changed by then.
-const cells = [...document.querySelectorAll('#races a, #shop a')];
-cells.forEach((link, cell) => link.addEventListener('click', () => history.replaceState({ cell, top: link.getBoundingClientRect().top }, '')));
-
 addEventListener('hashchange', () => { // after a click on a link, or Back
+  byID('controls').style.marginTop = '';
   render();
-  const clicked = cells[history.state?.cell];
-  if (clicked) {
-    clicked.focus();
-    scrollBy(0, clicked.getBoundingClientRect().top - history.state.top);
-  } else if (sections.includes(location.hash.slice(1))) {
+  if (restorePlace()) return;
+  if (sections.includes(location.hash.slice(1))) {
     const section = byID(location.hash.slice(1));
     section.scrollIntoView(); // render may have moved it
     section.querySelector('h2').focus();
@@ -231,7 +193,10 @@ addEventListener('hashchange', () => { // after a click on a link, or Back
     revealOpened();
   }
 });
-addEventListener('load', () => requestAnimationFrame(revealOpened)); // after the browser has scrolled to the fragment
+addEventListener('load', () => requestAnimationFrame(() => { // after the browser has scrolled to the fragment
+  if (!restorePlace()) revealOpened();
+  for (const type of ['click', 'scrollend']) addEventListener(type, recordPlace);
+}));
 byID('runs').append(...document.querySelectorAll('#others .run'));
 for (const list of document.querySelectorAll('.run details')) list.open = false; // it shows how the run ends
 render();

@@ -33,6 +33,7 @@ type Run struct {
 	Again    string // the command that repeats the run
 	Folder   string // with the source code of the lock; "": the lock is one of the lab's
 	Caption  string // of a highlight: what happens in this run
+	Search   string // of an exploration of the user's lock: the promises that it checks, and its bounds
 	verdict.Report
 
 	NotPromised bool // the lock does not promise what the race tests
@@ -78,7 +79,7 @@ func (s Run) Sentence() string {
 		return i18n.Sprintf("%s. The lock keeps its %s promise: %s", what, s.About, s.About.MeaningIn(s.Trace))
 	}
 	promise, steps := s.Violation.Invariant, drawing.Steps(s.Trace)
-	if steps[len(steps)-1].Against > 0 { // it names no numbers, because those change beside another run
+	if against := steps[len(steps)-1].Against; against > 0 && against < len(steps) { // it names no numbers, because those change beside another run
 		return i18n.Sprintf("%s. The %s promise says that %s This run breaks it in the two shaded steps: %s.",
 			what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
 	}

@@ -83,10 +83,17 @@ func (r shopRun) Again() string { return commands.Make("shop", r.Handler.Name, r
 
 // Sentence says why the page shows this run of the cell.
 func (r shopRun) Sentence() string {
-	if r.Failure != "" {
-		return i18n.Text("This is the simplest run that corrupts the data.")
+	if r.Failure == "" {
+		return i18n.Sprintf("The data stayed correct in all %s runs, and this is one of them.", drawing.Thousands(r.Runs))
 	}
-	return i18n.Sprintf("The data stayed correct in all %s runs, and this is one of them.", drawing.Thousands(r.Runs))
+	sentences := []string{i18n.Text("This is the simplest run that corrupts the data.")}
+	if allowed := r.Situation.Bounds; allowed.Expiries > 0 && len(r.Pauses) == 0 || allowed.Faults > 0 && len(r.Faults) == 0 {
+		sentences = append(sentences, i18n.Sprintf("It doesn't even need %s.", i18n.Lookup(r.Situation.Title)))
+	}
+	if r.Handler.Name == "mutex" {
+		sentences = append(sentences, i18n.Text("Each process has its own mutex, so neither keeps the other out."))
+	}
+	return strings.Join(sentences, " ")
 }
 
 // Outcome describes the data at the end of the run.

@@ -127,19 +127,18 @@ function mergeSteps(shown) {
 }
 
 // findDivergence returns the index of the first row after which two runs differ: in the owner of the lock, or
-// because only one breaks its promise. It returns -1 unless exactly one of them does, and in the shop, where each
-// handler has its own schedule.
+// because only one breaks its promise. A difference must outlast its moment, because one lock may need more commands
+// than the other. It returns -1 unless exactly one run breaks, and in the shop, where each handler has its own schedule.
 function findDivergence({ shown, rows }) {
   if (shown[0].handler || shown[0].broken === shown.at(-1).broken) return -1;
   const owners = shown.map(() => '–');
-  return rows.findIndex(row => {
-    const breaks = row.map((i, side) => {
-      const { steps, broken } = shown[side];
-      if (i !== undefined) owners[side] = steps[i].owner;
-      return broken && i === steps.length - 1;
-    });
-    return owners[0] !== owners[1] || breaks[0] !== breaks[1];
+  const [violation] = breakingRows(shown, rows);
+  const states = rows.map((row, n) => {
+    const steps = row.map((i, side) => shown[side].steps[i]);
+    steps.forEach((step, side) => { owners[side] = step?.owner ?? owners[side]; });
+    return { seconds: steps.find(Boolean).seconds, differ: owners[0] !== owners[1] || n + 1 >= violation };
   });
+  return states.findIndex(({ seconds }, n) => states.slice(n).every(later => later.differ || later.seconds > seconds));
 }
 
 // rowPositions returns the vertical position of each row. Steps are at least as far apart as in the picture

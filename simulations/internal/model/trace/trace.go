@@ -29,6 +29,7 @@ type Event struct {
 	Fence string        `json:"fence,omitempty"`   // the fencing token of a write; "" if the lock has none
 	Jump  time.Duration `json:"jump,omitempty"`    // of a server's clock
 	Lasts time.Duration `json:"lasts,omitempty"`   // a pause in the run of an application
+	Delay time.Duration `json:"delay,omitempty"`   // on a slow network, Command was sent this long before At
 
 	Command Command      `json:"command,omitzero"`
 	Source  string       `json:"source,omitempty"` // the line of the lock that sent Command: "lock.go:71"; "" if the lock is not written in Go

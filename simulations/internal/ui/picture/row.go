@@ -3,6 +3,7 @@ package picture
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/support/i18n"
@@ -50,11 +51,19 @@ func (r Row) Clock() string { return trace.Seconds(r.At) }
 func (r Row) Title() string {
 	switch r.Kind {
 	case trace.LeaseEnded:
-		return i18n.Text("the lease expires")
+		return strings.TrimSuffix(i18n.Text("the lease expires")+" @"+r.Node, " @")
 	case trace.StillFree:
 		return i18n.Text("the lock is still free")
 	}
 	return r.Action
+}
+
+// Departure says when a command was sent, if it took time to reach Redis. Otherwise, it is "".
+func (r Row) Departure() string {
+	if r.Delay == 0 || r.Repeated > 0 || r.Group.Times > 0 {
+		return ""
+	}
+	return i18n.Sprintf("sent at %s", trace.Seconds(r.At-r.Delay))
 }
 
 // Break says how the step breaks a promise: "was B's"; "" if it breaks none.
@@ -73,11 +82,17 @@ func misleads(before, step trace.Event, client string) bool {
 
 // row computes the shapes and the words of a step.
 func (p plan) row(before trace.Event, step drawing.Step) Row {
+	if step.Kind == trace.LeaseEnded {
+		step.Node = expiredNode(before, step.Event)
+	}
 	r := Row{Step: step}
 	x, text, title := p.nodeOf(step.Node), Words{X: p.node(0) - 12, Class: "e"}, []string{r.Title()}
 	if step.Actor != "" {
 		x = p.lane(step.Actor)
 		text, title = Words{X: x + p.indent}, p.lines(r.Title())
+	}
+	if r.Departure() != "" {
+		title = append(title, r.Departure())
 	}
 	if r.Kind != trace.Crashed {
 		r.Marks.add("d", "M%d 0h0", x)
@@ -93,6 +108,19 @@ func (p plan) row(before trace.Event, step drawing.Step) Row {
 	}
 	p.owners(&r, before)
 	return r
+}
+
+// expiredNode names the server whose lease was the last to expire before an event. It is "" for the first server.
+func expiredNode(before, e trace.Event) (name string) {
+	var latest time.Duration
+	for i, lease := range before.Nodes {
+		if e.Nodes[i].Owner == "" && lease.Ends > latest {
+			if latest = lease.Ends; i > 0 {
+				name = fmt.Sprint(i + 1)
+			}
+		}
+	}
+	return name
 }
 
 // below writes the words, and then what the step leads to, from the position next on.

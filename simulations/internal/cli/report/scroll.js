@@ -1,0 +1,77 @@
+// This file scrolls the page, and only if the reader can't see what they asked for.
+
+// heightOnScreen returns how much of a run is on the screen. If none of it is, the result is minus its distance.
+function heightOnScreen({ element }) {
+  const { top, bottom } = element.getBoundingClientRect();
+  return Math.min(bottom, innerHeight) - Math.max(top, 0);
+}
+
+const isSideBySide = () => matchMedia('(min-width: 48rem)').matches;
+
+// distanceTo returns the shortest scroll that shows the needed elements above the controls. It includes the optional ones if
+// there is room.
+function distanceTo(needed, optional = []) {
+  const margin = 8, room = innerHeight - byID('controls').offsetHeight;
+  const boxes = [...needed, ...optional].filter(Boolean).map(element => element.getBoundingClientRect());
+  const least = Math.max(...boxes.map(box => box.bottom)) + margin - room, most = Math.min(...boxes.map(box => box.top)) - margin;
+  return least > most && optional.length > 0 ? distanceTo(needed) : Math.min(Math.max(least, 0), most);
+}
+
+const scrollToShow = (needed, optional) => scrollBy(0, distanceTo(needed, optional));
+
+// marksOf returns what shows the current step in a run's picture.
+function marksOf({ element, steps }) {
+  return [element.querySelector('.current .r'), steps.at(-1).group.matches('.current') && element.querySelector('.outcome')];
+}
+
+// revealStep shows the current step in the pictures, with its source lines, or in an open list of steps if that is closer.
+// If the runs are below each other, it follows the one on the screen.
+function revealStep(shown) {
+  const followed = isSideBySide() ? shown : shown.toSorted((a, b) => heightOnScreen(b) - heightOnScreen(a)).slice(0, 1);
+  const marks = followed.flatMap(marksOf), lines = followed.map(({ element }) => isSideBySide() && element.querySelector('.source .current'));
+  const rows = followed.filter(({ element }) => element.querySelector('details').open)
+    .map(({ steps }) => (steps.findLast(({ group }) => !group.matches('.later')) ?? steps[0]).row);
+  if (rows.length > 0 && Math.abs(distanceTo(rows)) <= Math.abs(distanceTo(marks))) scrollToShow(rows); else scrollToShow(marks, lines);
+}
+
+// revealOpened shows the step that a URL names, or else the run's heading and, if there is room, its violation. It leaves the
+// page alone if the reader needs something else first: a section, a note, or the summary of their own lock.
+function revealOpened() {
+  const fragment = location.hash.slice(1), startsWithSummary = fragment === '' && !byID('about'), { shown } = currentView();
+  if (!shown || sections.includes(fragment) || !byID('note').hidden || startsWithSummary) return;
+  if ('step' in parseParameters(fragment)) revealStep(shown);
+  else scrollToShow([shown[0].element.querySelector('h2')], isSideBySide() ? shown.flatMap(marksOf) : []);
+}
+
+// keepInPlace makes a change without moving a button of the controls, whose status line describes the step anyway.
+function keepInPlace(button, change) {
+  const before = button.getBoundingClientRect().top, scrolled = scrollY, moved = () => button.getBoundingClientRect().top - before;
+  change();
+  if (Math.abs(moved()) < 1) return;
+  scrollTo(0, scrolled);
+  scrollBy(0, moved());
+  const { style } = byID('controls'); // at the top of the page, scrolling can't make up for a run that has become shorter
+  if (moved() <= -1) style.marginTop = `${(parseFloat(style.marginTop) || 0) - moved()}px`;
+}
+
+// The browser can't restore the position after Back or a reload, because the runs above the tables have changed by then. So
+// each entry of its history records the place. Below the controls, that counts from the end of the page.
+const cells = [...document.querySelectorAll('#races a, #shop a')];
+let renderedHash;
+
+function recordPlace({ target }) {
+  if (location.hash !== renderedHash) return; // the new entry has no place yet
+  const fromEnd = byID('controls').getBoundingClientRect().bottom < innerHeight - 1;
+  history.replaceState({ fromEnd, y: scrollY - (fromEnd ? document.body.scrollHeight : 0), cell: cells.indexOf(target) }, '');
+}
+
+// restorePlace reports whether the reader has been at this entry before.
+function restorePlace() {
+  const { fromEnd, y, cell } = history.state ?? {};
+  if (y === undefined) return false;
+  cells[cell]?.focus();
+  scrollTo(0, y + (fromEnd ? document.body.scrollHeight : 0));
+  return true;
+}
+
+history.scrollRestoration = 'manual';

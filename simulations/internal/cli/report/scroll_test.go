@@ -1,0 +1,158 @@
+package report_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/cli/report"
+)
+
+// The page scrolls only if the reader can't see what they asked for.
+
+const tallRun = "race=misdelete&lock=quorum"
+
+func onBothScreens(t *testing.T, c *chromium, test func()) {
+	for _, screen := range []func(){c.useLaptop, c.usePhone} {
+		screen()
+		test()
+	}
+	require.Empty(t, c.console)
+}
+
+// settle waits until the page has reacted to a load, a scroll or a new address.
+func (c *chromium) settle() {
+	run[any](c, `new Promise(done => setTimeout(() => requestAnimationFrame(() => done()), 100))`)
+}
+
+// pointAt returns a function that clicks where the element is now.
+func (c *chromium) pointAt(selector string) (click func()) {
+	at := run[[]float64](c, `(({ x, y, width, height }) => [x + width / 2, y + height / 2])(document.querySelector(%q).getBoundingClientRect())`, selector)
+	return func() {
+		for _, kind := range []string{"mousePressed", "mouseReleased"} {
+			c.call("Input.dispatchMouseEvent", object{"type": kind, "x": at[0], "y": at[1], "button": "left", "clickCount": 1}, nil)
+		}
+	}
+}
+
+func TestSteppingFollowsAnOpenList(t *testing.T) {
+	c, file, _ := startLab(t)
+	onBothScreens(t, c, func() {
+		for _, address := range []string{tallRun, gcPauseBeside, shopPause} {
+			c.open(file, address+"&step=1")
+			c.settle()
+			run[any](c, `const list = currentView().shown[0].element.querySelector('details'); list.open = true; list.scrollIntoView()`)
+			for range 6 {
+				run[any](c, `document.querySelector('[data-target=next]').click()`)
+				require.True(t, run[bool](c, `[...list.querySelectorAll('[aria-current]')].every(`+isInSight+`)`), run[string](c, `location.hash`))
+			}
+		}
+	})
+}
+
+func TestButtonsStayBelowThePointer(t *testing.T) {
+	c, file, page := startLab(t)
+	addresses := []string{tallRun, shopPause, "race=gc-pause&lock=stage2_owner_token", "race=crash-before-expire&lock=stage1_setnx"}
+	for _, h := range page.Highlights {
+		addresses = append(addresses, h.Address())
+	}
+	onBothScreens(t, c, func() {
+		for _, address := range addresses {
+			c.open(file, address+"&step=1")
+			c.settle()
+			run[any](c, `scrollBy(0, byID('runs').getBoundingClientRect().bottom - innerHeight / 2)`)
+			steps := run[int](c, `currentView().rows.length`)
+			for _, button := range []string{"next", "back"} {
+				click := c.pointAt("[data-target=" + button + "]")
+				for range steps - 1 {
+					click()
+				}
+				require.Equal(t, map[string]int{"next": steps, "back": 1}[button], run[int](c, `currentView().current`), address)
+			}
+		}
+	})
+}
+
+func TestEveryRunOpensAtItsHeadingOrItsStep(t *testing.T) {
+	c, file, _ := startLab(t)
+	onBothScreens(t, c, func() {
+		c.open(file, tallRun)
+		c.settle()
+		require.True(t, run[bool](c, isInSight+`(currentView().shown[0].element.querySelector('h2'))`))
+		for _, address := range run[[]string](c, `runs.map(run => run.element.id)`) {
+			c.visit(address)
+			require.True(t, run[bool](c, isInSight+`(currentView().shown[0].element.querySelector('h2'))`), address)
+		}
+		c.open(file, tallRun+"&step=15")
+		c.settle()
+		require.False(t, run[bool](c, isHidden))
+	})
+}
+
+func TestReloadAndBackKeepThePlace(t *testing.T) {
+	c, file, _ := startLab(t)
+	const top = `byID('races').getBoundingClientRect().top`
+	back := func() {
+		run[any](c, `new Promise(done => { addEventListener('hashchange', () => done(), { once: true }); history.back(); })`)
+		c.settle()
+	}
+	onBothScreens(t, c, func() {
+		for _, address := range []string{"", "races", tallRun, gcPauseBeside + "&step=3"} {
+			c.open(file, address)
+			c.settle()
+			run[any](c, `currentView().shown[0].element.querySelector('details').open = true; scrollBy(0, `+top+` + 120)`)
+			c.settle()
+			c.call("Page.reload", nil, nil)
+			c.next(func(m message) bool { return m.Method == "Page.loadEventFired" })
+			c.settle()
+			require.InDelta(t, -120, run[float64](c, top), 1, "reload of %q", address)
+
+			run[any](c, `cells[0].click()`)
+			c.settle()
+			back()
+			require.InDelta(t, -120, run[float64](c, top), 1, "back from a cell to %q", address)
+			run[any](c, `scrollTo(0, 0); [...document.querySelectorAll('.choice')].at(-1).click()`)
+			c.settle()
+			back()
+			require.Zero(t, run[float64](c, `scrollY`), "back from the header's link to %q", address)
+		}
+	})
+}
+
+// userPage is the page of a lock with a long path, below a summary that fills the screen.
+func userPage(t *testing.T) report.Page {
+	broken := completePage(t).Highlights[2].Runs[0]
+	broken.Lock = "../" + strings.Repeat("a_long_folder_name/", 4) + "lock"
+	return report.Page{
+		Title: broken.Lock, Summary: []string{broken.Lock, strings.Repeat("A sentence of the summary. ", 70)},
+		Highlights: []report.Highlight{{Title: broken.Lock, Runs: []report.Run{broken}}},
+		Tables:     []report.Table{{Locks: []string{broken.Lock}, Rows: [][]report.Run{{broken}}}},
+	}
+}
+
+func TestPageOfAUsersLock(t *testing.T) {
+	c := startChromium(t)
+	file := write(t, userPage(t))
+	onBothScreens(t, c, func() {
+		c.open(file, "")
+		c.settle()
+		require.False(t, run[bool](c, `document.documentElement.scrollWidth > innerWidth`), "it scrolls sideways")
+		require.True(t, run[bool](c, isHidden))
+		require.Equal(t, "false", run[string](c, `document.querySelector('[data-target=break]').ariaDisabled`))
+		run[any](c, `document.querySelector('[data-target=break]').click()`)
+		require.False(t, run[bool](c, isHidden))
+	})
+}
+
+func TestHintAndSolutionComeIntoView(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.usePhone()
+	for _, button := range []string{"game-hint", "game-solve"} {
+		c.open(file, "play=stage5_renewal&moves=ABBttBB")
+		c.settle()
+		run[any](c, `byID(%q).click()`, button)
+		c.settle()
+		require.True(t, run[bool](c, `scrollY > 0 && byID('game-status').getBoundingClientRect().bottom <= innerHeight`), button)
+	}
+}
