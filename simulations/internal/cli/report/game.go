@@ -2,6 +2,7 @@ package report
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"redislocklab/simulations"
@@ -59,7 +60,7 @@ func Games(t *testing.T) (all []Game) {
 			Command: commands.Make("replay", commands.Stage(lock.Name), exampleSchedule, "", string(promise)),
 		}
 		if own := oracle.Promises(lock); !slices.Contains(own, promise) {
-			g.Kept = i18n.Sprintf("This lock never made that promise. It keeps its own in every interleaving of this game: %s.", commands.List(own))
+			g.Kept = i18n.Sprintf("This lock never made that promise. It keeps its own in every interleaving of this game: %s.", strings.Join(oracle.Names(own), ", "))
 		}
 		for _, state := range explorer.StateGraph(t, lock, explorer.Bounds{Check: []oracle.Invariant{promise}}) {
 			next := gameState{}

@@ -57,7 +57,8 @@ function layOut(run, side, view, positions, divergence) {
   show(run, step => rowOf[step] < drawn, step => rowOf[step] < current);
   const label = run.svg.querySelector('.part');
   label.style.display = divergence >= 0 && divergence < drawn ? '' : 'none';
-  label.setAttribute('transform', `translate(0 ${(positions[divergence] ?? 0) - 17})`);
+  const titles = rows[divergence]?.map((i, n) => view.shown[n].steps[i]?.above ?? 0) ?? []; // the label goes above the tallest one
+  label.setAttribute('transform', `translate(0 ${(positions[divergence] ?? 0) - Math.max(14, ...titles) - 3})`);
   run.svg.style.setProperty('--share', run.svg.viewBox.baseVal.width / Math.max(...view.shown.map(({ svg }) => svg.viewBox.baseVal.width)));
   run.svg.setAttribute('viewBox', `0 0 ${run.svg.viewBox.baseVal.width} ${end}`);
 }
@@ -149,7 +150,7 @@ function compareWith(other) {
 function moveTo(target) {
   const view = currentView(), current = view.shown && targetRow(view, target);
   if (current) navigate({ ...view, current });
-  if (view.shown && leadsSomewhere(view, target)) revealStep(view.shown.filter(run => run.broken || target !== 'break'));
+  if (view.shown && leadsSomewhere(view, target)) revealStep(view.shown.filter(run => run.broken || target !== 'break'), true);
   return Boolean(current);
 }
 

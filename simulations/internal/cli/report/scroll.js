@@ -24,11 +24,11 @@ function marksOf({ element, steps }) {
   return [element.querySelector('.current .r'), steps.at(-1).group.matches('.current') && element.querySelector('.outcome')];
 }
 
-// revealStep shows the current step in the pictures, with its source lines, or in an open list of steps if that is closer.
-// If the runs are below each other, it follows the one on the screen.
-function revealStep(shown) {
+// revealStep shows the current step in the pictures, or in an open list of steps if that is closer. With withSource, it includes
+// the marked source lines if there is room. If the runs are below each other, it follows the one on the screen.
+function revealStep(shown, withSource) {
   const followed = isSideBySide() ? shown : shown.toSorted((a, b) => heightOnScreen(b) - heightOnScreen(a)).slice(0, 1);
-  const marks = followed.flatMap(marksOf), lines = followed.map(({ element }) => isSideBySide() && element.querySelector('.source .current'));
+  const marks = followed.flatMap(marksOf), lines = followed.map(({ element }) => withSource && isSideBySide() && element.querySelector('.source .current'));
   const rows = followed.filter(({ element }) => element.querySelector('details').open)
     .map(({ steps }) => (steps.findLast(({ group }) => !group.matches('.later')) ?? steps[0]).row);
   if (rows.length > 0 && Math.abs(distanceTo(rows)) <= Math.abs(distanceTo(marks))) scrollToShow(rows); else scrollToShow(marks, lines);

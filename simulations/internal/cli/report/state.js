@@ -28,11 +28,11 @@ function readRun(element) {
   const parameters = parseParameters(element.id), name = parameters.lock ?? parameters.handler;
   const svg = element.querySelector('svg');
   const groups = [...svg.querySelectorAll('.step')];
-  const positions = groups.map(group => group.transform.baseVal[0].matrix.f);
   const steps = [...element.querySelectorAll('tbody tr')].map((row, i) => {
     const [, clock, actor, , state] = [...row.cells].map(cell => cell.textContent.trim());
     const owner = parameters.handler ? undefined : state; // the shop has no such column
-    return { row, group: groups[i], y: positions[i], seconds: parseFloat(clock), actor, owner, says: sentences[row.dataset.says] };
+    const group = groups[i], y = group.transform.baseVal[0].matrix.f, above = parseFloat(group.firstChild.getAttribute('d').slice('M0-'.length));
+    return { row, group, y, above, seconds: parseFloat(clock), actor, owner, says: sentences[row.dataset.says] };
   });
   const broken = element.querySelector('h2 .BROKEN') !== null;
   const notes = [...element.querySelectorAll('.source [data-step]')].map(note => ({ note, step: note.dataset.step - 1 }));

@@ -3,7 +3,6 @@ package picture
 import (
 	"fmt"
 	"strings"
-	"time"
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/support/i18n"
@@ -112,10 +111,10 @@ func (p plan) row(before trace.Event, step drawing.Step) Row {
 
 // expiredNode names the server whose lease was the last to expire before an event. It is "" for the first server.
 func expiredNode(before, e trace.Event) (name string) {
-	var latest time.Duration
+	var last trace.Lease
 	for i, lease := range before.Nodes {
-		if e.Nodes[i].Owner == "" && lease.Ends > latest {
-			if latest = lease.Ends; i > 0 {
+		if e.Nodes[i].Owner == "" && lease.Ends > last.Ends {
+			if last = lease; i > 0 {
 				name = fmt.Sprint(i + 1)
 			}
 		}
