@@ -81,6 +81,27 @@ func testLiveWaiters(t *testing.T, stage locks.Subject, giveUp bool) {
 	require.Empty(t, server.Keys())
 }
 
+// A waiter that answers within a second is only slow.
+func TestSlowWaiterIsNotTakenForFrozen(t *testing.T) {
+	const ttl = 30 * time.Second
+	inBothStages(t, func(t *testing.T, q queueTest) {
+		holder := q.holder(t, ttl)
+		slow := q.startWaiter(t, ttl)
+		others := []*waiter{q.startWaiter(t, ttl), q.startWaiter(t, ttl), q.startWaiter(t, ttl)}
+		slow.wire.Hold()
+		require.NoError(t, holder.Unlock(t.Context()))
+		time.Sleep(990 * time.Millisecond)
+
+		before := sentBy(others)
+		require.NoError(t, q.holder(t, ttl).Unlock(t.Context()))
+		synctest.Wait()
+		require.Equal(t, 1, sentBy(others)-before)
+		requireAcquired(t, others[0])
+		requireAcquired(t, others[1])
+		requireAcquired(t, others[2])
+	})
+}
+
 // The record of a woken waiter must cost nothing unless a process waits.
 func TestFreeLockDoesNotReadTheRecord(t *testing.T) {
 	inBothStages(t, func(t *testing.T, q queueTest) {
