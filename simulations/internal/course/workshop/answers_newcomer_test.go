@@ -23,7 +23,8 @@ func TestWaiterLeavesAnotherHoldersKeyAlone(t *testing.T) {
 			"if _, limited := ctx.Deadline(); limited && ctx.Err() != nil && err != ctx.Err() {\n"+detached+deleteKey+"\n}")
 		late.transcript = "gets that error only now"
 		all = append(all, failing(inLock, notAtomic),
-			afterFailedWait(exercise, "a cleanup in Lock with the release script", deleteIfOurs+`[]string{key(l.name)}, "mine")`))
+			afterFailedWait(exercise, "a cleanup in Lock with the release script", deleteIfOurs+`[]string{key(l.name)}, "mine")`),
+			afterFailedWait(exercise, "the same, later", "ctx := context.WithoutCancel(ctx)\ntime.AfterFunc(150*time.Millisecond, func() { "+deleteIfOurs+`[]string{key(l.name)}, "mine") })`))
 		all = append(all, failing(inLock, late))
 	}
 	for _, write := range []string{deleteKey, "l.client.PExpire(ctx, key(l.name), ttl)"} {
@@ -54,7 +55,7 @@ func TestAdviceAfterAFailedCommand(t *testing.T) {
 	testlevel.Long(t)
 	returns, resets := afterFailedRenewal("a watchdog that returns", "return"), afterFailedRenewal("an error moves the timer", resetTimer)
 	returns.breaks, returns.advice = "the rules of step 3", "try again at the next third"
-	resets.breaks, resets.advice = "the rules of step 3", "Only a successful renewal moves the timer"
+	resets.breaks, resets.advice = "the rules of step 3", "Only a successful renewal moves it"
 	forgets := afterFailedRelease(4, "Unlock forgets its token", `l.token = ""`)
 	forgets.breaks, forgets.story, forgets.advice = "the contract", "a second Unlock", "before you clear the token"
 	checkAnswers(t, []answer{returns, resets, forgets})

@@ -61,7 +61,7 @@ func commonMistake(files findings.Files, f findings.Finding) string {
 			"After an error, it must neither stop nor sleep. It should try again at the next third of the TTL.")
 	case f.Cause == cause.NoCancel:
 		return i18n.Text("After a failed renewal, the watchdog must keep running and try again at the next third of the TTL. " +
-			"Only a successful renewal moves the timer that cancels Context, so neither stop nor reset it after an error.")
+			"A timer must cancel Context in time. Only a successful renewal moves it, so neither stop nor reset it after an error.")
 	case f.Cause == cause.ForgetsToken:
 		return i18n.Text("Unlock must keep its token after an error, so return that error before you clear the token.")
 	case f.Cause == cause.Polls:
