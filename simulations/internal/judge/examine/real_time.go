@@ -45,6 +45,9 @@ func (s *session) learnKeys() string {
 	const name = "lab-abcdefghijkl-order" // like that of a race
 	tried := s.kind.runTrial(trial{name: name, method: "TryLock", ttl: firstTTL})
 	keys := slices.Concat(slices.Sorted(maps.Keys(tried.held)), slices.Sorted(maps.Keys(tried.free)))
+	if err := realredis.Guard(append([]string{"del"}, keys...), name); err != nil && s.UsesRedisURL() {
+		return err.Error() // this also finds a key that a script computes, which the guard would miss during a race
+	}
 	isOwn := func(key string) bool {
 		return key != s.results.Key && strings.ReplaceAll(key, name, nameOfSample) == s.results.Key
 	}
@@ -53,10 +56,15 @@ func (s *session) learnKeys() string {
 	} else if s.results.Key != "" && len(keys) > 0 {
 		return i18n.Sprintf("for races in real time, the key %.40q must consist of constant text and the name that the lock is given", s.results.Key)
 	}
-	if err := realredis.Guard(append([]string{"del"}, keys...), name); err != nil && s.UsesRedisURL() {
-		return err.Error() // a script may have computed the key, which the guard would miss during a race
-	}
 	return ""
+}
+
+// canPlay reports whether the lock has the methods that a race calls, and a watchdog if the race is about that.
+func (s *session) canPlay(race races.Race) bool {
+	lacksLock := race.Waits && !slices.Contains(s.results.Methods, "Lock")
+	lacksContext := race.Renews && !s.traits.Notifies
+	lacksWatchdog := race.Watchdog && s.traits.Renews == nil
+	return !lacksLock && !lacksContext && !lacksWatchdog
 }
 
 // serverStep runs a race in real time. place is OnServer or InRealTime.

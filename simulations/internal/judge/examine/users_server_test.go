@@ -166,7 +166,7 @@ func TestKeyWithoutTheNameIsNotJudgedOnTheUsersServer(t *testing.T) {
 			useServerWithData(t)
 			c := replayOnServer(t, withKey(toy.Locker{}, keyOf), "misdelete")
 			require.Equal(t, verdict.NotJudged, c.Verdict, c.Last().Story)
-			require.Contains(t, c.Reason, fmt.Sprintf("the key %.40q must consist of", keyOf(nameOfSample)))
+			require.Regexp(t, `the key ".+" (lacks the lock's name.* without REDIS_URL|must consist of)`, c.Reason)
 		})
 	}
 	for _, format := range []string{"orders:lock:%s", "%s:order-lock"} {
@@ -179,6 +179,11 @@ func TestKeyWithoutTheNameIsNotJudgedOnTheUsersServer(t *testing.T) {
 	t.Run("a violation in the simulation counts", func(t *testing.T) {
 		useServerWithData(t)
 		deletes := toy.Locker{Give: func(ctx context.Context, l *toy.Locker) error { return l.Client.Del(ctx, l.Key).Err() }}
-		require.Equal(t, verdict.Broken, replayOnServer(t, withKey(deletes, func(string) string { return "lock:nightly-job" }), "").Verdict)
+		c := replayOnServer(t, withKey(deletes, func(string) string { return "lock:nightly-job" }), "")
+		require.Equal(t, verdict.Broken, c.Verdict)
+		require.Contains(t, c.ServerRaces[0].Reason, `"lock:nightly-job"`)
+		for _, f := range c.ServerRaces {
+			require.NotContains(t, []string{"handoff", "renewal-pause"}, f.Race, "the key is not why this race doesn't run")
+		}
 	})
 }
