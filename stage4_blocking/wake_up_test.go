@@ -76,6 +76,7 @@ func testLiveWaiters(t *testing.T, stage locks.Subject, giveUp bool) {
 	}
 	all.Wait()
 	time.Sleep(5 * time.Second) // for the releases of those that gave up
+	turn <- struct{}{}
 	require.Greater(t, wakeUps, waiters/2)
 	require.Equal(t, 1, most, "a release has woken several waiters")
 	require.Empty(t, server.Keys())
