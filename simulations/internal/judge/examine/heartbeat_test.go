@@ -82,6 +82,14 @@ func TestOnlyARenewalShowsAWatchdog(t *testing.T) {
 			l.Client.Expire(ctx, "order-service:workers", time.Minute)
 		}},
 
+		"SET XX of a companion key": {true, func(ctx context.Context, l lock) {
+			l.Client.SetNX(ctx, l.Key+":info", "host", time.Minute)
+			l.Client.Do(ctx, "SET", l.Key+":info", "host", "PX", 60000, "XX")
+		}},
+		"SET XX of a status key": {false, func(ctx context.Context, l lock) {
+			l.Client.SetNX(ctx, "alive", 1, time.Minute)
+			l.Client.SetXX(ctx, "alive", 1, time.Minute)
+		}},
 		"PEXPIRE of a companion key": {true, func(ctx context.Context, l lock) {
 			l.Client.SetNX(ctx, l.Key+":info", "host", time.Minute)
 			l.Client.PExpire(ctx, l.Key+":info", time.Minute)

@@ -66,9 +66,9 @@ func (l *renewalLog) mayRenew(cmd redis.Cmder) bool {
 		return hasToken || tokenIsUnknown || mayBuildKey
 	}
 	return hasToken || slices.ContainsFunc(realredis.KeysOf(command), func(i int) bool {
-		key, setsTTL := command[i], strings.Contains(cmd.Name(), "expire") || cmd.Name() == "getex"
-		extendsCompanion := setsTTL && strings.Contains(key, l.key)
-		mayMeanLock := setsTTL || key == "" || strings.Contains(key, nameOfSample)
+		key, updates := command[i], cmd.Name() == "set" && slices.Contains(strings.Fields(strings.ToLower(args)), "xx")
+		extends := strings.Contains(cmd.Name(), "expire") || cmd.Name() == "getex" || updates
+		extendsCompanion, mayMeanLock := extends && strings.Contains(key, l.key), extends || key == "" || strings.Contains(key, nameOfSample)
 		missesLock := mayMeanLock && l.observer.Exists(context.Background(), key).Val() == 0
 		return key == l.key || extendsCompanion || missesLock
 	})
