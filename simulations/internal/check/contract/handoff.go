@@ -190,8 +190,8 @@ type countedConn struct {
 func (c *countedConn) Write(data []byte) (int, error) {
 	c.pending = append(c.pending, data...)
 	for {
-		command, rest, complete := resp.CutCommand(c.pending)
-		if !complete {
+		command, rest, err := resp.CutCommand(c.pending)
+		if err != nil {
 			return c.Conn.Write(data)
 		}
 		c.pending = rest

@@ -74,7 +74,7 @@ func (l *Lab) judgeOutput(args []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	lock.StopsEarly = true
+	lock.StopsEarly, lock.Offline = true, true
 	judged, err := l.runLock(lock)
 	return markdown.Fence("text", judgeText(lock, lock.Conclude(judged), detail{}, false)), err
 }

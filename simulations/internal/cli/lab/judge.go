@@ -7,7 +7,6 @@ import (
 	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/model/cause"
-	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/commands"
@@ -38,9 +37,6 @@ func (l *Lab) judge(args arguments) error {
 	}
 	var judged findings.Judged
 	lock, err := parseLock(args)
-	if err == nil {
-		_, err = realredis.FromEnvironment()
-	}
 	if err != nil {
 		judged.Cause = cause.InvalidOption
 	} else {
@@ -90,11 +86,13 @@ func (l *Lab) runLock(lock userlock.Lock) (findings.Judged, error) {
 	return judged, err
 }
 
-// judgeReporter returns a function that shows the judge's progress. A replay is short, so it gets no warning.
+// judgeReporter returns a function that shows the judge's progress. A replay is short, so it gets no warning about speed.
 func (l *Lab) judgeReporter(lock userlock.Lock) func(findings.Finding) {
 	notice, needsWarning := l.noticer(), lock.Race+lock.Schedule == ""
 	return func(f findings.Finding) {
 		switch {
+		case f.Cause == cause.KeysRemain:
+			l.warn(f.Step)
 		case f.Cause != cause.SlowProgram:
 			notice(progressOf(lock, f))
 		case needsWarning:

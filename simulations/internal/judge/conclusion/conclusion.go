@@ -182,10 +182,13 @@ func (c Conclusion) whyIncomplete() (why cause.Cause, reason string) {
 	if c.Judged.Reason != "" {
 		return c.Cause, c.Judged.Reason
 	}
-	for _, f := range c.Findings {
-		if c.effectOf(f) == missing && f.Reason != "" {
-			return f.Cause, f.Reason
+	isMissing := func(f findings.Finding) bool { return c.effectOf(f) == missing && f.Reason != "" }
+	if i := slices.IndexFunc(c.Findings, isMissing); i >= 0 {
+		f := c.Findings[i]
+		if j := slices.IndexFunc(c.ServerRaces, isMissing); j >= 0 && f.Cause == cause.MissingFeature {
+			f = c.ServerRaces[j] // the user has already named the server that would replace the simulation
 		}
+		return f.Cause, f.Reason
 	}
 	last := c.lastExploration()
 	switch {

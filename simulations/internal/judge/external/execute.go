@@ -19,7 +19,7 @@ import (
 // by themselves, after a random time. The simulated client has already done that.
 func execute(ctx context.Context, server *upstream, r *request) reply {
 	for _, command := range r.commands {
-		if err := realredis.Guard(command, ""); err != nil && server.isReal { // the user's server also has a guard for keys
+		if err := realredis.GuardServer(command); err != nil && server.isReal { // the user's server also has a guard for keys
 			return reply{err: r.from.process.reject(err.Error()).Error()}
 		}
 	}

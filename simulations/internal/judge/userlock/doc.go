@@ -54,6 +54,7 @@
 //
 //   - The judge cannot test a lock that needs several Redis servers. With REDIS_URL, the key of the lock must show which
 //     process holds it, and every key must contain the lock's name. Otherwise, the races on that server are not judged.
+//     If the embedded Redis can't run the acquisition, the key must be lock:{NAME}, or the one that Subject's Key returns.
 //   - The explorer sends up to 100,000 commands, unless ACTORS or EXPIRIES is set. If a lock that polls needs more, it
 //     tries every interleaving without a fault, and only some with one. If that is still too much, the lock is not judged.
 //   - A search that stops at its limit can end differently next time, because Go picks at random among the ready cases of a

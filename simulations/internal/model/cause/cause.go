@@ -82,6 +82,7 @@ const (
 	Killed           Cause = "killed"             // by the operating system
 	RaceUntested     Cause = "race-untested"      // a race has ended before it has tested the lock
 	ServerFailed     Cause = "server-failed"      // a real server is too slow, does not answer, or refuses a command
+	UnknownKey       Cause = "unknown-key"        // the lock can run only on a real server, where its key is not the assumed one
 	Floods           Cause = "floods"             // the lock sends so many commands that a run in real time falls behind
 	JudgeFailed      Cause = "judge-failed"       // the lab's own code has called t.Fatal
 	DataRace         Cause = "data-race"          // Go's race detector has failed the judge's test
@@ -90,9 +91,10 @@ const (
 	OtherPromise     Cause = "other-promise"      // every run breaks one that PROMISES omits
 )
 
-// Why make judge will be slow.
+// What make judge warns of.
 const (
 	SlowProgram Cause = "slow-program" // its "try" sleeps, or many runs need new processes
+	KeysRemain  Cause = "keys-remain"  // in the database of REDIS_URL
 )
 
 // What limits the pass of a race.

@@ -2,7 +2,6 @@ package realredis
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"net"
 	"net/url"
@@ -75,7 +74,7 @@ func (r *Redis) check() error {
 	defer client.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
 	defer cancel()
-	key := "lock:{lab-" + strings.ToLower(rand.Text()[:12]) + "}"
+	key := "lock:{" + newRunName("") + "}"
 	if client.Do(ctx, "CLUSTER", "INFO").Err() == nil {
 		return errCluster
 	}

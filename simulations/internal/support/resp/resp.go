@@ -4,6 +4,7 @@ package resp
 import (
 	"bufio"
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -33,12 +34,19 @@ func ReadCommand(r *bufio.Reader) ([]string, error) {
 	return command, nil
 }
 
-// CutCommand removes the first command from data. It reports false if data ends before the command does.
-func CutCommand(data []byte) (command []string, rest []byte, complete bool) {
+// ErrIncomplete means that the data ends before its first command does.
+var ErrIncomplete = errors.New("the command is not complete")
+
+// CutCommand removes the first command from data. It returns ErrIncomplete if the rest of the command is still to come, and
+// another error if data is not a command.
+func CutCommand(data []byte) (command []string, rest []byte, err error) {
 	unread := bytes.NewReader(data)
 	in := bufio.NewReader(unread)
-	command, err := ReadCommand(in)
-	return command, data[len(data)-unread.Len()-in.Buffered():], err == nil
+	command, err = ReadCommand(in)
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+		err = ErrIncomplete
+	}
+	return command, data[len(data)-unread.Len()-in.Buffered():], err
 }
 
 func readLength(r *bufio.Reader, kind byte) (int, error) {
