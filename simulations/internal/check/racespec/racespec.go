@@ -88,8 +88,10 @@ func (r Race) For(traits Traits) world.Scenario {
 			if r.Watchdog && traits.Renews == nil {
 				w.Skip(i18n.Text("the lock has no watchdog"))
 			}
-			if traits.RealTime && traits.Notifies && r.About == oracle.Exclusion {
-				w.Check(oracle.Told) // in the simulation, the explorer and the sequences find a loss that is reported without cause
+			// In the simulation, the explorer and the sequences find a loss that is reported without cause. A race about the
+			// watchdog gives it a cause.
+			if traits.RealTime && traits.Notifies && r.About == oracle.Exclusion && !r.Watchdog {
+				w.Check(oracle.Told)
 			}
 			r.StoryFor(w, traits)
 		}

@@ -39,7 +39,7 @@ type showCommand func(name string, args ...string) string
 // guidance returns the advice that ends a result.
 func (c Conclusion) guidance(command showCommand) []string {
 	return slices.Concat(c.explainChoice(), c.dataRaceReport(), c.scriptAdvice(), c.refusalAdvice(), c.timerAdvice(),
-		c.verdictAdvice(command), c.missingWatchdogAdvice())
+		c.releaseAdvice(), c.verdictAdvice(command), c.mistakenWatchdogAdvice(), c.missingWatchdogAdvice())
 }
 
 // dataRaceReport shows the data race that has ended the child, even if an earlier step has already broken the lock.

@@ -2,6 +2,8 @@ package examine
 
 import (
 	"context"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -123,4 +125,45 @@ func TestNoLessonIsNamedForARefusalThatExtendsTheLease(t *testing.T) {
 	c := concludeWithoutRules(s)
 	require.Equal(t, trace.LeaseChanged, c.Violations[0].Conflict().Conflict.Kind)
 	require.Empty(t, c.Solution(c.Violations[0]))
+}
+
+func TestResultNamesWhatTheJudgeTookForAWatchdog(t *testing.T) {
+	type lock = *toy.Locker
+	for named, beat := range map[string]func(context.Context, lock){
+		"PTTL lock:{order}": func(ctx context.Context, l lock) { l.Client.PTTL(ctx, l.Key) },
+		"PEXPIRE lock:{order}:alive": func(ctx context.Context, l lock) {
+			_, _ = l.Client.TxPipelined(ctx, func(tx redis.Pipeliner) error {
+				tx.Set(ctx, "workers", 1, time.Minute)
+				return tx.PExpire(ctx, l.Key+":alive", time.Minute).Err()
+			})
+		},
+		`EVAL ""`: func(ctx context.Context, l lock) { l.Client.Eval(ctx, renewScript, []string{""}, l.Token, 10000) },
+
+		// This one is a watchdog, which stops too early.
+		"": func(ctx context.Context, l lock) { l.Client.Eval(ctx, renewScript, []string{l.Key}, l.Token, 10000) },
+	} {
+		s := sessionFor(t, "")
+		s.subject, s.Race = busyHolder(beat), "long-work"
+		c := concludeWithoutRules(s)
+		advice := strings.Join(c.Guidance, " ")
+		require.Equal(t, verdict.Broken, c.Verdict, named)
+		if named == "" {
+			require.NotContains(t, advice, "The judge took")
+		} else {
+			require.Regexp(t, "The judge took "+regexp.QuoteMeta(named)+" for a watchdog.*turn it off", advice)
+		}
+	}
+}
+
+func TestOtherBugIsNotBlamedOnWhatTheJudgeTookForAWatchdog(t *testing.T) {
+	polls := busyHolder(func(ctx context.Context, l *toy.Locker) { l.Client.PTTL(ctx, l.Key) })
+	s := sessionFor(t, "", oracle.Exclusion) // it would break this promise without its goroutine too
+	s.subject, s.Race = polls, "overrun"
+	c := concludeWithoutRules(s)
+	require.Equal(t, verdict.Broken, c.Verdict)
+	require.NotContains(t, strings.Join(c.Guidance, " "), "The judge took")
+
+	s = sessionFor(t, "")
+	s.subject, s.Race = polls, "simultaneous"
+	require.NotContains(t, strings.Join(concludeWithoutRules(s).Guidance, " "), "The judge took")
 }

@@ -1,6 +1,7 @@
 package examine
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -20,7 +21,7 @@ type renewalLog struct {
 	observer    redis.UniversalClient
 	ignores     func(context.Context) bool // gets the context of a command that is about to be sent
 	token, last atomic.Pointer[string]     // the key's value ("" if it is not a string), and the name of the last command
-	renewals    chan string                // the name of a command that may be a renewal
+	renewals    chan string                // a command that may be a renewal; see nameAndKeys
 }
 
 // begin is called after the acquisition. Until then, the log ignores all commands.
@@ -45,20 +46,35 @@ func (l *renewalLog) observing(connect func() redis.UniversalClient) func() redi
 func (l *renewalLog) record(cmds []redis.Cmder) {
 	name := strings.ToUpper(cmds[0].Name())
 	l.last.Store(&name)
-	if slices.ContainsFunc(cmds, l.mayRenew) {
+	if i := slices.IndexFunc(cmds, l.mayRenew); i >= 0 {
 		select {
-		case l.renewals <- name:
+		case l.renewals <- nameAndKeys(cmds[i]):
 		default:
 		}
 	}
 }
 
-// mayRenew tells a renewal, even one of the wrong key, from a heartbeat.
-func (l *renewalLog) mayRenew(cmd redis.Cmder) bool {
-	var command []string
+// nameAndKeys describes a command for the user, as in "PTTL lock:order".
+func nameAndKeys(cmd redis.Cmder) string {
+	command := argumentsOf(cmd)
+	words := []string{strings.ToUpper(cmd.Name())}
+	for _, i := range realredis.KeysOf(command) {
+		words = append(words, cmp.Or(command[i], `""`))
+	}
+	return strings.Join(words, " ")
+}
+
+// argumentsOf returns a command as Redis receives it, with its name first.
+func argumentsOf(cmd redis.Cmder) (command []string) {
 	for _, arg := range cmd.Args() {
 		command = append(command, faultsim.ArgText(arg))
 	}
+	return command
+}
+
+// mayRenew tells a renewal, even one of the wrong key, from a heartbeat.
+func (l *renewalLog) mayRenew(cmd redis.Cmder) bool {
+	command := argumentsOf(cmd)
 	args, token := strings.Join(command[1:], " "), *l.token.Load()
 	hasToken := token != "" && strings.Contains(args, token)
 	if strings.HasPrefix(cmd.Name(), "eval") || cmd.Name() == "fcall" {
@@ -74,11 +90,11 @@ func (l *renewalLog) mayRenew(cmd redis.Cmder) bool {
 	})
 }
 
-// await returns the name of the next renewal, or "" after the limit.
-func (l *renewalLog) await(limit time.Duration) (name string) {
+// await returns the next renewal, or "" after the limit.
+func (l *renewalLog) await(limit time.Duration) (renewal string) {
 	select {
-	case name = <-l.renewals:
+	case renewal = <-l.renewals:
 	case <-time.After(limit):
 	}
-	return name
+	return renewal
 }

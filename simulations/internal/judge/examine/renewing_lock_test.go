@@ -40,7 +40,7 @@ type renewingLock struct {
 // runRenewingProgram reads a constant lease from LEASE and a timeout without retries from READ_TIMEOUT, if they are set.
 // INTERVAL fixes the time between renewals. A TTL under MIN_LEASE is raised, and one under REFUSE_UNDER is refused.
 // With LOADS_SCRIPT, the first renewal loads its script, as in redis-py. ADVISED_MARGIN lowers the margin from a fifth
-// of the lease, which would cover a slow reply, to a tenth.
+// of the lease, which would cover a slow reply, to a tenth. LOST_TAKES delays the answer to "lost".
 func runRenewingProgram(bug string) {
 	options, err := redis.ParseURL(os.Getenv("REDIS_URL"))
 	if err != nil {
@@ -79,6 +79,10 @@ func runRenewingProgram(bug string) {
 			if bug == "waits for the reply" {
 				result = l.renewalFailed.Load()
 			}
+			if bug == "renews only in lost" {
+				l.run(ctx, renewScript, l.token, time.Second.Milliseconds())
+			}
+			time.Sleep(durationFrom("LOST_TAKES"))
 		case "unlock":
 			err = l.unlock(ctx)
 		}
@@ -143,6 +147,8 @@ func (l *renewingLock) begin(ctx context.Context, token string, sent time.Time, 
 		l.period = (ttl / 3).Truncate(time.Second)
 	case "renews too late":
 		l.period = ttl * 12 / 10
+	case "renews only in lost":
+		l.period = time.Hour
 	case "renews only after a wait":
 		if !l.waits {
 			l.period = time.Hour
@@ -203,6 +209,11 @@ func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Dura
 		if l.Get(ctx, l.key).Val() == token {
 			l.PExpire(ctx, l.key, ttl)
 		}
+	case "releases after a failure":
+		l.run(ctx, ReleaseScript, token)
+	case "reports a failure and releases":
+		l.validUntil.Store(0)
+		l.run(ctx, ReleaseScript, token)
 	case "falls back to its script":
 		l.run(ctx, ifOwner+"return redis.call('PEXPIRE', KEYS[1], ARGV[2])", token, ttl.Milliseconds())
 	}

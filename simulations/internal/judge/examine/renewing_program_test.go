@@ -141,6 +141,54 @@ func TestProgramIsPausedAfterAFailedRenewal(t *testing.T) {
 	}
 }
 
+func TestProgramMustNotFreeTheLockSilently(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	for _, test := range []struct {
+		settings, bug string
+		want          verdict.Verdict
+	}{
+		{"", "", verdict.Holds},
+		{"OFFERS=lost", "", verdict.Holds},
+		{"OFFERS=lost", "falls back to its script", verdict.Holds},
+		{"OFFERS=lost", "reports a failure and releases", verdict.Holds},
+		{"", "releases after a failure", verdict.Broken},
+		{"OFFERS=lost", "releases after a failure", verdict.Broken},
+	} {
+		t.Run(test.settings+" "+test.bug, func(t *testing.T) {
+			t.Parallel()
+			lock := renewingProgram(t, test.settings, test.bug)
+			lock.Race = races.RenewalGivesUp.Name
+			c := concludeLock(t, lock)
+			c.Last().Run.Require(t, test.want, oracle.Exclusion)
+			require.Equal(t, test.want, c.Verdict)
+			require.Equal(t, test.want == verdict.Broken, strings.Contains(adviceOf(c), `report the loss first through "lost"`))
+		})
+	}
+}
+
+// If the judge asked while it looks for a watchdog, one answer would last for longer than that whole trial.
+func TestSlowAnswerHidesNoWatchdog(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	t.Parallel()
+	lock := renewingProgram(t, "OFFERS=lost LOST_TAKES=3s", "")
+	lock.Schedule = "A" // examines the program, and runs no race
+	require.Equal(t, []string{"TryLock", "Lock"}, concludeLock(t, lock).Renews)
+}
+
+func TestCommandInAnAnswerIsNoWatchdog(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	t.Parallel()
+	lock := renewingProgram(t, "OFFERS=lost", "renews only in lost")
+	lock.Race = races.RenewalHangs.Name
+	c := concludeLock(t, lock)
+	require.Nil(t, c.Renews)
+	require.Equal(t, verdict.NotOffered, c.Last().Verdict)
+	require.Contains(t, c.Last().Story, "the judge saw no watchdog")
+}
+
 func TestHeartbeatOfAProgramIsNoWatchdog(t *testing.T) {
 	testlevel.Long(t)
 	realredis.Start(t) // skips the test if it is not installed
@@ -153,6 +201,7 @@ func TestHeartbeatOfAProgramIsNoWatchdog(t *testing.T) {
 			require.Contains(t, c.RealTime, "between two calls", "neither can be simulated")
 			require.Equal(t, want == verdict.Broken, c.Renews != nil)
 			require.Equal(t, want, c.Verdict, c.Last().Story)
+			require.Equal(t, want == verdict.Broken, strings.Contains(adviceOf(c), "took PEXPIRE lock:{order}:info for a watchdog"))
 		})
 	}
 }

@@ -21,6 +21,7 @@ type Judged struct {
 	RealTime string             // why the lock of a program is judged only in real time; "": it is simulated
 	Promises []oracle.Invariant // that count: those that the lock makes, or those that the request names
 	Renews   []string           // the methods after which the lock sends commands by itself, as a watchdog does
+	Renewal  string             // the first command that the judge took for a renewal, with its keys; "": there was none
 	Lease    string             // how the lease differs from the TTL, in one sentence; "": it does not
 	Unseen   string             // what the judge could not find out about the lock, in one sentence
 	Ignored  []string           // the exported methods of the lock that the judge does not call

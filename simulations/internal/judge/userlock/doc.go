@@ -61,8 +61,9 @@
 //     select.
 //   - Lock may wait past its deadline for the reply to its last command, as long as it then gives up instead of reporting
 //     success. Exercise 8 requires Lock to return on time.
-//   - A lock without Context may lose its lease after any fault. So it passes even if its watchdog gives up after one
-//     failed renewal.
+//   - A lock without Context may let its lease expire after a fault, so it passes even if its watchdog gives up after one
+//     failed renewal. It must not release the lock then. The race renewal-gives-up checks that with a single failure, so it
+//     misses a watchdog that releases the lock only after several, or in the last fifth of the lease.
 //   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
@@ -71,6 +72,7 @@
 //     lists rules that seem unrelated, and SHOW=all RULES=all shows where the goroutine was started.
 //   - A heartbeat counts as a watchdog if it has the owner token, extends a key that contains the lock's key, or has the
 //     lock's name in a script or a missing key. The lock is then expected to keep its lease, so turn the heartbeat off.
+//     The same goes for a goroutine that only reads the lock's key.
 //   - A watchdog that renews just before the lease expires passes, although real latency would lose that lock. Renew every
 //     third of the TTL.
 //   - With LOCK=, the judge doesn't look for the shortest TTL that a lock accepts. If the lock refuses a TTL below

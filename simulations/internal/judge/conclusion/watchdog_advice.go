@@ -1,0 +1,63 @@
+package conclusion
+
+import (
+	"slices"
+
+	"redislocklab/simulations/internal/check/races"
+	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/commands"
+)
+
+// This advice is no Remark on a run, because the result may show another run with the same bug, such as the explorer's.
+
+// releaseAdvice is for a watchdog that releases the lock after a failed renewal.
+func (c Conclusion) releaseAdvice() []string {
+	if !slices.ContainsFunc(c.Findings, func(f findings.Finding) bool { return freesLockWithinLease(f) && c.IsViolation(f) }) {
+		return nil
+	}
+	report := "Context"
+	if _, isProgram := commands.CutProgram(c.Argument); isProgram {
+		report = `"lost"`
+	}
+	return []string{i18n.Sprintf("After a failed renewal, the watchdog frees the lock while the holder still relies on its lease. "+
+		"Keep the lock after a failed renewal, or report the loss first through %s.", report)}
+}
+
+// freesLockWithinLease reports whether the race renewal-gives-up has two holders. It ends early if the lease expires.
+func freesLockWithinLease(f findings.Finding) bool {
+	hasOverlap := f.Invariant == oracle.Exclusion && f.Conflict().Conflict.Kind == trace.Overlap
+	return f.Race == races.RenewalGivesUp.Name && hasOverlap
+}
+
+// mistakenWatchdogAdvice is for a lock that has to keep its lease only because the judge believes that it has a watchdog. The
+// judge can't tell a watchdog that fails to renew from a goroutine that was never meant to.
+func (c Conclusion) mistakenWatchdogAdvice() []string {
+	promisesExclusion := slices.Contains(c.Promises, oracle.Exclusion)
+	losesLease := func(f findings.Finding) bool { return c.IsViolation(f) && losesLeaseUndisturbed(f) }
+	if c.Renewal == "" || promisesExclusion || !slices.ContainsFunc(c.Findings, losesLease) {
+		return nil
+	}
+	if slices.ContainsFunc(c.Findings, extendsLease) {
+		return nil
+	}
+	return []string{i18n.Sprintf("The judge took %s for a watchdog's renewal, but saw no command extend the lock's key. "+
+		"If the goroutine or thread that sends it is not a watchdog, turn it off and judge the lock again.", c.Renewal)}
+}
+
+// extendsLease reports whether a command in a race has extended the lease while the lock's owner was working.
+func extendsLease(f findings.Finding) bool {
+	if f.Race == "" || f.Run == nil {
+		return false
+	}
+	for i := 1; i < len(f.Run.Trace); i++ {
+		before, e := f.Run.Trace[i-1], f.Run.Trace[i]
+		sameHolder := e.Owner != "" && e.Owner == before.Owner && before.DoingOf(e.Owner) == trace.Working
+		if sameHolder && e.Ends > before.Ends {
+			return true
+		}
+	}
+	return false
+}
