@@ -124,5 +124,5 @@ func TestExpiryIsNotBlamedOnAFailedRenewal(t *testing.T) {
 	step := s.raceStep(races.RenewalGivesUp.Name)
 	found := step.run(step.Finding)
 	require.True(t, found.HasEvent(trace.LeaseEnded), found.Run)
-	require.NotEqual(t, verdict.Broken, found.Verdict, found.Run)
+	require.Equal(t, verdict.Holds, found.Verdict, found.Run)
 }

@@ -211,6 +211,8 @@ func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Dura
 		}
 	case "releases after a failure":
 		l.run(ctx, ReleaseScript, token)
+	case "reports a failure":
+		l.validUntil.Store(0)
 	case "reports a failure and releases":
 		l.validUntil.Store(0)
 		l.run(ctx, ReleaseScript, token)
