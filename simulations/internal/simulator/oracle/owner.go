@@ -171,6 +171,20 @@ func (o *Oracle) lost(h *Holder) {
 // longDead reports whether h has crashed, and every lease that it can have got until then should have ended.
 func (o *Oracle) longDead(h *Holder) bool { return h.Dead && o.clock() > h.Died+h.TTL+o.extraLease }
 
+// OrphanIsAlmostDue reports whether the owner has crashed and left a lease that lasts too long, but MustOwn cannot blame it
+// yet, because up to slack is still missing from one TTL since the crash. It is always false on the simulated clock.
+func (o *Oracle) OrphanIsAlmostDue() bool {
+	h := o.owner
+	if o.slack == 0 || h == nil || !h.Dead || o.endsPromptly() {
+		return false
+	}
+	missing := h.Died + h.TTL + o.extraLease - o.clock()
+	return 0 <= missing && missing <= o.slack
+}
+
+// endsPromptly reports whether the owner's lease expires so soon that a waiter may still acquire the lock in time.
+func (o *Oracle) endsPromptly() bool { return o.LeaseEnd() > 0 && o.LeaseEnd() <= o.clock()+Promptly }
+
 // Owner is the process that owns the lock; nil if it is free.
 func (o *Oracle) Owner() *Holder { return o.owner }
 
@@ -239,12 +253,11 @@ func (o *Oracle) MustOwn(holders ...*Holder) *Holder {
 		return nil
 	}
 	waits := slices.IndexFunc(holders, func(h *Holder) bool { return h.Waits })
-	endsPromptly := o.LeaseEnd() > 0 && o.LeaseEnd() <= o.clock()+Promptly
 	switch {
 	case owner == nil && waits >= 0:
 		o.Require(BoundedWait)
 		o.violate(BoundedWait, trace.FreeTooLong, nil, o.ownerSince(nil), i18n.Sprintf("the lock is free, but %s is still waiting for it", holders[waits].Name))
-	case owner == nil || owner.Inside || endsPromptly:
+	case owner == nil || owner.Inside || o.endsPromptly():
 	case o.longDead(owner):
 		o.Require(NoOrphan)
 		o.violate(NoOrphan, trace.HeldByDead, owner, o.ownerSince(owner), o.blocksFor(owner))

@@ -22,6 +22,7 @@ func (w *World) MustOwn(actors ...*Actor) *Actor {
 	for i := 0; i < 5 && !slices.Contains(holders, w.oracle.Owner()) && w.mayChangeOwner(actors); i++ {
 		w.Advance(time.Second)
 	}
+	w.awaitOrphan()
 	if owner := w.oracle.MustOwn(holders...); owner != nil {
 		return actors[slices.Index(holders, owner)]
 	}

@@ -59,6 +59,14 @@ func (a *Actor) checkLeaseAtCall() {
 	}
 }
 
+// awaitOrphan restores the premise that a whole TTL has passed since the owner's crash. A real clock makes up for a late
+// crash by shortening the wait that follows it, and then a lease of any length would pass.
+func (w *World) awaitOrphan() {
+	for w.oracle.OrphanIsAlmostDue() {
+		w.runtime.RunClock(w.clock.Slack())
+	}
+}
+
 // checkCallsInTime is for a race that ends early, because none of these processes owns the lock. The lock has not
 // declined if one of their calls is still running, or if a slow call has made the race omit the next one.
 func (w *World) checkCallsInTime(actors []*Actor) {
