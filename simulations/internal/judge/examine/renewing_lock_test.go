@@ -211,8 +211,9 @@ func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Dura
 		}
 	case "releases after a failure":
 		l.run(ctx, ReleaseScript, token)
-	case "reports a failure":
+	case "reports a failure and reads the key":
 		l.validUntil.Store(0)
+		l.Get(ctx, l.key)
 	case "reports a failure and releases":
 		l.validUntil.Store(0)
 		l.run(ctx, ReleaseScript, token)

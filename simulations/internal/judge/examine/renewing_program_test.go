@@ -151,7 +151,7 @@ func TestProgramMustNotFreeTheLockSilently(t *testing.T) {
 		{"", "", verdict.Holds},
 		{"OFFERS=lost", "", verdict.Holds},
 		{"OFFERS=lost", "falls back to its script", verdict.Holds},
-		{"OFFERS=lost", "reports a failure", verdict.Holds},
+		{"OFFERS=lost", "reports a failure and reads the key", verdict.Holds},
 		{"OFFERS=lost", "reports a failure and releases", verdict.Holds},
 		{"", "releases after a failure", verdict.Broken},
 		{"OFFERS=lost", "releases after a failure", verdict.Broken},
