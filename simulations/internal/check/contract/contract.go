@@ -5,6 +5,7 @@
 // Only the exercises check those in exercises.go, giving_up.go, handoff.go, recovery.go and renewal.go. process.go has
 // the processes of a rule, check.go says how it fails, and transcript.go records the commands before that. refusal.go
 // tells a second holder from a TryLock that waits. wire.go and delay.go inject network faults into a client.
+// other_holder.go plays a holder whose key the lock must leave alone.
 package contract
 
 import (
@@ -12,6 +13,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -166,6 +168,8 @@ type ruleTest struct {
 	observed   cause.Cause // see Failure.Cause
 	hasRefused bool        // TryLock has returned false without an error, so an error is not how it refuses
 	hasNoToken bool        // the lock stores no token in its key, and the rule is about one
+
+	otherHolder atomic.Pointer[otherHolder] // is the latest one, or nil if the rule has none
 }
 
 // lockAsync calls Lock in the background, and returns when it waits.

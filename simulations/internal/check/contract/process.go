@@ -44,6 +44,9 @@ func (rt *ruleTest) processWith(client redis.UniversalClient, name string) *proc
 	p.Locker = subject.New(p.client, name)
 	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
 		err := send(ctx, cmds)
+		if holder := rt.otherHolder.Load(); holder != nil {
+			holder.inspect()
+		}
 		if !redis.HasErrorPrefix(err, "NOSCRIPT") { // otherwise, the client sends the script's text next
 			select {
 			case action := <-p.meanwhile:

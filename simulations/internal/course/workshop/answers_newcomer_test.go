@@ -35,6 +35,12 @@ func TestWaiterLeavesAnotherHoldersKeyAlone(t *testing.T) {
 			transcript: "PTTL lock:{stock} -> -2\n    0s test SET", // in the order in which Redis saw them
 		})
 	}
+	all = append(all, answer{
+		exercise: 5, name: "a waiter that polls on after it has set a TTL", solved: true,
+		edits: []edit{{pollsOf5, pollsOf5 + "} else if l.client.PTTL(ctx, key(l.name)).Val() < 0 {\n" +
+			"l.client.PExpire(ctx, key(l.name), time.Minute)\n"}},
+		breaks: "the rest of the contract", rule: "has just seen that the lock is free", transcript: "PEXPIRE lock:{stock} 60000 -> true",
+	})
 	checkAnswers(t, all)
 }
 

@@ -1,0 +1,72 @@
+package contract
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/locks"
+	lua "redislocklab/stage3_lua"
+)
+
+// meddler is stage 3 with a Lock that polls. It calls meddle after every attempt that fails.
+type meddler struct {
+	stage3
+	meddle func(ctx context.Context, waited time.Duration)
+}
+
+type stage3 = *lua.Lock
+
+func (l meddler) Lock(ctx context.Context, ttl time.Duration) error {
+	for start := time.Now(); ; time.Sleep(20 * time.Millisecond) {
+		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
+			return err
+		}
+		l.meddle(ctx, time.Since(start))
+	}
+}
+
+// changesOfAKey has one command for each kind of change, with the words in which a failure reports it.
+var changesOfAKey = []struct {
+	command string
+	args    []any
+	got     string
+}{
+	{"DEL", nil, "no key"},
+	{"SET", []any{"mine", "KEEPTTL"}, "an overwritten value"},
+	{"PEXPIRE", []any{5000}, "a changed TTL"},
+	{"PERSIST", nil, "a changed TTL"},
+}
+
+// meddlingAfter returns a lock whose waiter sends the command for its key once it has waited that long, and then polls on.
+func meddlingAfter(wait time.Duration, command string, args []any) locks.Subject {
+	return locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
+		sent := false
+		return meddler{lua.New(client, name), func(ctx context.Context, waited time.Duration) {
+			if waited >= wait && !sent {
+				sent = true
+				client.Do(ctx, append([]any{command, "lock:{" + name + "}"}, args...)...)
+			}
+		}}
+	}}
+}
+
+func lastLine(text string) string {
+	text = strings.TrimSpace(text)
+	return text[strings.LastIndex(text, "\n")+1:]
+}
+
+func TestTranscriptEndsWithTheChangeOfAnotherHoldersKey(t *testing.T) {
+	const rule = "recovery after a lost reply"
+	for _, c := range changesOfAKey {
+		broken, failure := firstBroken(t, meddlingAfter(0, c.command, c.args), rule)
+		require.Equal(t, rule, broken, c.command)
+		require.Equal(t, c.got, failure.Got)
+		require.Contains(t, lastLine(failure.Transcript), "A    "+c.command+" lock:{stock}", failure.Transcript)
+		require.Contains(t, failure.Source, "recovery.go")
+	}
+}
