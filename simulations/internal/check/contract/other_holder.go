@@ -34,6 +34,15 @@ func (rt *ruleTest) anotherHolderFor(ttl time.Duration) *otherHolder {
 	return h
 }
 
+// renew resets the key's TTL and says so in the transcript.
+func (h *otherHolder) renew(ttl time.Duration) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.rt.noError(h.rt.observer.PExpire(h.rt.ctx, h.rt.key(), ttl).Err(), "PEXPIRE")
+	h.expiry = time.Now().Add(ttl)
+	h.rt.transcript.add("test", line{text: i18n.Sprintf("the other holder renews its lease for %s", ttl)})
+}
+
 // inspect records the first change of the key together with the latest commands. By the time the rule checks the key, a
 // waiter that polls may have pushed the command that changed it out of the transcript.
 func (h *otherHolder) inspect() {

@@ -70,3 +70,17 @@ func TestTranscriptEndsWithTheChangeOfAnotherHoldersKey(t *testing.T) {
 		require.Contains(t, failure.Source, "recovery.go")
 	}
 }
+
+func TestWaiterMustNotChangeARenewedKey(t *testing.T) {
+	const rule = "wait: the holder renews"
+	for _, c := range changesOfAKey {
+		for _, wait := range []time.Duration{briefLease, 4 * briefLease} {
+			broken, failure := firstBroken(t, meddlingAfter(wait, c.command, c.args), rule)
+			require.Equal(t, rule, broken, "%s after %s", c.command, wait)
+			require.Equal(t, c.got, failure.Got)
+			require.Contains(t, lastLine(failure.Transcript), "A    "+c.command+" lock:{stock}", failure.Transcript)
+		}
+	}
+	broken, failure := firstBroken(t, meddlingAfter(briefLease, "GET", nil), rule)
+	require.Empty(t, broken, failure)
+}

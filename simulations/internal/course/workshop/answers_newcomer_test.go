@@ -44,6 +44,29 @@ func TestWaiterLeavesAnotherHoldersKeyAlone(t *testing.T) {
 	checkAnswers(t, all)
 }
 
+func TestWaiterLeavesARenewedKeyAlone(t *testing.T) {
+	testlevel.Long(t)
+	// The timer fires just after the lease that the waiter has seen, so it does no harm unless the holder renews that lease.
+	// The limit on the TTL keeps it out of the explorations.
+	const clearsExpired = `if left := l.client.PTTL(ctx, key(l.name)).Val(); left > 0 && ttl < time.Second {
+			defer time.AfterFunc(left+time.Millisecond, func() {
+				l.client.Eval(ctx, "if redis.call('GET', KEYS[1]) == 'another' then redis.call('DEL', KEYS[1]) end", []string{key(l.name)})
+			}).Stop()
+		}
+		return l.wait(ctx, ttl)
+	`
+	deletes := edit{untilExpiry + ":", untilExpiry + ":\nif left > 0 { " + deleteKey + " }"}
+	all := []answer{{exercise: 4, name: "DEL when the timer fires", edits: []edit{deletes}}}
+	for _, exercise := range []int{5, 8} {
+		all = append(all, answer{exercise: exercise, name: "DEL after the first lease", edits: wrapLock(clearsExpired)})
+	}
+	for i := range all {
+		all[i].solved, all[i].breaks, all[i].rule = true, "the rest of the contract", "may have renewed its lease"
+		all[i].story, all[i].transcript = "expected it to stay, got no key", "the other holder renews its lease for 1s"
+	}
+	checkAnswers(t, all)
+}
+
 func TestTryLockMayTryAFewTimes(t *testing.T) {
 	testlevel.Long(t)
 	var all []answer
