@@ -86,6 +86,30 @@ func TestAdviceAfterAFailedCommand(t *testing.T) {
 	returns.breaks, returns.advice = "the rules of step 3", "try again at the next third"
 	resets.breaks, resets.advice = "the rules of step 3", "Only a successful renewal moves it"
 	forgets := afterFailedRelease(4, "Unlock forgets its token", `l.token = ""`)
-	forgets.breaks, forgets.story, forgets.advice = "the contract", "a second Unlock", "before you clear the token"
+	forgets.breaks, forgets.story, forgets.advice = "the contract", "a second Unlock", clearsLater
 	checkAnswers(t, []answer{returns, resets, forgets})
+}
+
+const clearsLater = "Clear your held flag or token only after the release has returned without an error"
+
+// Each wrong answer clears its state before the release. Its twin follows the advice and moves that line behind the error check.
+func TestAdviceAfterAFailedUnlockFitsAFlagAndAToken(t *testing.T) {
+	testlevel.Long(t)
+	const checksError = "if err != nil {\nreturn err\n}\n"
+	var all []answer
+	for exercise, c := range map[int]struct{ checksState, release, clears string }{
+		1: {"if !l.held {\nreturn ErrNotHeld\n}\n", "deleted, err := l.release(ctx)\n", "l.held = false\n"},
+		3: {"token := l.token\nif token == \"\" {\nreturn ErrNotHeld\n}\n", "deleted, err := l.release(ctx, token)\n", "l.token = \"\"\n"},
+	} {
+		unlock := func(middle string) []edit {
+			return []edit{{"body Unlock", "if !l.busy.TryLock() {\nreturn ErrBusy\n}\ndefer l.busy.Unlock()\n" + c.checksState +
+				"if err := checkContext(ctx); err != nil {\nreturn err\n}\n" + middle +
+				"if deleted == 0 {\nreturn ErrNotHeld\n}\nreturn nil\n"}}
+		}
+		all = append(all, answer{
+			exercise: exercise, name: "cleared first", solved: true, edits: unlock(c.clears + c.release + checksError),
+			breaks: "the contract", advice: clearsLater,
+		}, answer{exercise: exercise, name: "as advised", solved: true, edits: unlock(c.release + checksError + c.clears)})
+	}
+	checkAnswers(t, all)
 }

@@ -63,7 +63,8 @@ func commonMistake(files findings.Files, f findings.Finding) string {
 		return i18n.Text("After a failed renewal, the watchdog must keep running and try again at the next third of the TTL. " +
 			"A timer must cancel Context in time. Only a successful renewal moves it, so neither stop nor reset it after an error.")
 	case f.Cause == cause.ForgetsToken:
-		return i18n.Text("Unlock must keep its token after an error, so return that error before you clear the token.")
+		return i18n.Text("After an error, the lock must still count as held, so that Unlock can be called again. " +
+			"Clear your held flag or token only after the release has returned without an error.")
 	case f.Cause == cause.Polls:
 		return i18n.Text("In step 2, a waiter must not poll. Instead, it sleeps until Unlock wakes " +
 			"it (for example, with Pub/Sub) or the lease expires.")
