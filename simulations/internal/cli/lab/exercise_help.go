@@ -146,6 +146,8 @@ func failedStep(e workshop.Exercise, j findings.Judged) string {
 		return ""
 	case last.Bounds != nil:
 		return i18n.Text("every interleaving")
+	case last.Race == "" && last.Group == 0 && !e.IsHandler(): // the name of the contract's last part is too wide for the column
+		return i18n.Text("the contract")
 	default:
 		return checkName(e, last)
 	}

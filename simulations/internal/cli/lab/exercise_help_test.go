@@ -15,6 +15,7 @@ import (
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/drawing"
 )
 
 func TestHintIsForTheOpenStep(t *testing.T) {
@@ -81,6 +82,27 @@ func TestEveryHintHasASectionForEachStep(t *testing.T) {
 			for _, hint := range strings.Split(string(text), "\n## ")[1:] {
 				require.Equal(t, len(e.Steps), strings.Count(hint, "\n### "), "%s/%s", e.Folder, name)
 			}
+		}
+	}
+}
+
+func TestFailedRulesFitTheColumnOfProgress(t *testing.T) {
+	const column = 80 - 11 - 49 // the state, the number and the title come first
+	defer i18n.Use(i18n.Language())
+	for _, language := range []string{"en", "zh"} {
+		i18n.Use(language)
+		for _, c := range []struct {
+			failed findings.Finding
+			want   string
+		}{
+			{findings.Finding{Step: "the rest of the contract"}, i18n.Lookup("the contract")},
+			{findings.Finding{Step: "the rules of step 2", Group: 2}, i18n.Sprintf("the rules of step %d", 2)},
+			{findings.Finding{Step: "handoff", Race: "handoff"}, "handoff"},
+		} {
+			c.failed.Verdict = verdict.Broken
+			name := failedStep(workshop.Exercises()[3], findings.Judged{Findings: []findings.Finding{c.failed}})
+			require.Equal(t, c.want, name)
+			require.LessOrEqual(t, drawing.Width(name), column, name)
 		}
 	}
 }
