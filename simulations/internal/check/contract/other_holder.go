@@ -2,6 +2,7 @@ package contract
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"time"
 
@@ -14,6 +15,7 @@ type otherHolder struct {
 
 	mu       sync.Mutex
 	expiry   time.Time
+	renewal  string // is the transcript's line for the latest renewal, or "" if there was none
 	change   string // is the first change of the key, as Failure.Got, or "" if there was none
 	commands string // is the transcript up to that change
 }
@@ -41,6 +43,7 @@ func (h *otherHolder) renew(ttl time.Duration) {
 	h.rt.noError(h.rt.observer.PExpire(h.rt.ctx, h.rt.key(), ttl).Err(), "PEXPIRE")
 	h.expiry = time.Now().Add(ttl)
 	h.rt.transcript.add("test", line{text: i18n.Sprintf("the other holder renews its lease for %s", ttl)})
+	h.renewal = h.rt.transcript.last().text
 }
 
 // inspect records the first change of the key together with the latest commands. By the time the rule checks the key, a
@@ -62,6 +65,9 @@ func (h *otherHolder) inspect() {
 		return
 	}
 	h.commands = h.rt.transcript.String()
+	if !strings.Contains(h.commands, h.renewal) { // frequent polls have pushed it out
+		h.commands = h.renewal + h.commands
+	}
 }
 
 // isUnchanged checks that the key has kept its value and its expiry. A failure's transcript ends with the first change.

@@ -79,6 +79,7 @@ func TestWaiterMustNotChangeARenewedKey(t *testing.T) {
 			require.Equal(t, rule, broken, "%s after %s", c.command, wait)
 			require.Equal(t, c.got, failure.Got)
 			require.Contains(t, lastLine(failure.Transcript), "A    "+c.command+" lock:{stock}", failure.Transcript)
+			require.Contains(t, failure.Transcript, "the other holder renews its lease")
 		}
 	}
 	broken, failure := firstBroken(t, meddlingAfter(briefLease, "GET", nil), rule)

@@ -39,7 +39,8 @@ func TestWaiterLeavesAnotherHoldersKeyAlone(t *testing.T) {
 		exercise: 5, name: "a waiter that polls on after it has set a TTL", solved: true,
 		edits: []edit{{pollsOf5, pollsOf5 + "} else if l.client.PTTL(ctx, key(l.name)).Val() < 0 {\n" +
 			"l.client.PExpire(ctx, key(l.name), time.Minute)\n"}},
-		breaks: "the rest of the contract", rule: "has just seen that the lock is free", transcript: "PEXPIRE lock:{stock} 60000 -> true",
+		breaks: "the rest of the contract", rule: "has just seen that the lock is free",
+		transcript: "PEXPIRE lock:{stock} 60000 -> true",
 	})
 	checkAnswers(t, all)
 }
@@ -50,7 +51,8 @@ func TestWaiterLeavesARenewedKeyAlone(t *testing.T) {
 	// The limit on the TTL keeps it out of the explorations.
 	const clearsExpired = `if left := l.client.PTTL(ctx, key(l.name)).Val(); left > 0 && ttl < time.Second {
 			defer time.AfterFunc(left+time.Millisecond, func() {
-				l.client.Eval(ctx, "if redis.call('GET', KEYS[1]) == 'another' then redis.call('DEL', KEYS[1]) end", []string{key(l.name)})
+				const script = "if redis.call('GET', KEYS[1]) == 'another' then redis.call('DEL', KEYS[1]) end"
+				l.client.Eval(ctx, script, []string{key(l.name)})
 			}).Stop()
 		}
 		return l.wait(ctx, ttl)
@@ -99,7 +101,8 @@ func TestAdviceAfterAFailedUnlockFitsAFlagAndAToken(t *testing.T) {
 	var all []answer
 	for exercise, c := range map[int]struct{ checksState, release, clears string }{
 		1: {"if !l.held {\nreturn ErrNotHeld\n}\n", "deleted, err := l.release(ctx)\n", "l.held = false\n"},
-		3: {"token := l.token\nif token == \"\" {\nreturn ErrNotHeld\n}\n", "deleted, err := l.release(ctx, token)\n", "l.token = \"\"\n"},
+		3: {"token := l.token\nif token == \"\" {\nreturn ErrNotHeld\n}\n",
+			"deleted, err := l.release(ctx, token)\n", "l.token = \"\"\n"},
 	} {
 		unlock := func(middle string) []edit {
 			return []edit{{"body Unlock", "if !l.busy.TryLock() {\nreturn ErrBusy\n}\ndefer l.busy.Unlock()\n" + c.checksState +

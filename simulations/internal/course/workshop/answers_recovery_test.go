@@ -89,9 +89,12 @@ func TestUnsafeRecoveryFails(t *testing.T) {
 	all := []answer{
 		failing(inTryLock, afterFailedSet(2, "a cleanup in the background", inBackground)),
 		failing(inUnlock, afterFailedRelease(2, "a fallback in the background", inBackground)),
-		failing("got an overwritten value", afterFailedSet(2, "a cleanup that overwrites", `l.client.Set(ctx, key(l.name), "", redis.KeepTTL)`)),
-		failing("got a changed TTL", afterFailedSet(1, "a cleanup that shortens the lease", "l.client.PExpire(ctx, key(l.name), ttl)")),
-		failing("got a changed TTL", afterFailedSet(2, "a cleanup that extends the lease", "l.client.Expire(ctx, key(l.name), time.Hour)")),
+		failing("got an overwritten value",
+			afterFailedSet(2, "a cleanup that overwrites", `l.client.Set(ctx, key(l.name), "", redis.KeepTTL)`)),
+		failing("got a changed TTL",
+			afterFailedSet(1, "a cleanup that shortens the lease", "l.client.PExpire(ctx, key(l.name), ttl)")),
+		failing("got a changed TTL",
+			afterFailedSet(2, "a cleanup that extends the lease", "l.client.Expire(ctx, key(l.name), time.Hour)")),
 		failing(inUnlock, answer{exercise: 2, name: "only the DEL is repeated", solved: true, edits: []edit{
 			{"return l.client.Del(", "if n, err := " + deleteKey + ".Result(); err == nil { return n, nil }\nreturn l.client.Del("},
 		}}),
