@@ -1,100 +1,83 @@
 package examine
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
-	"sync/atomic"
-	"time"
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/simulator/clienthook"
-	"redislocklab/simulations/internal/simulator/faultsim"
 	"redislocklab/simulations/internal/simulator/realredis"
 )
 
-// renewalLog notices what the holder in a trial sends by itself, whether it is a lock in Go or a program.
-type renewalLog struct {
-	key         string // of the lock
-	observer    redis.UniversalClient
-	ignores     func(context.Context) bool // gets the context of a command that is about to be sent
-	token, last atomic.Pointer[string]     // the key's value ("" if it is not a string), and the name of the last command
-	renewals    chan string                // a command that may be a renewal; see nameAndKeys
+// heldLock is the lock of a trial, after its acquisition.
+type heldLock struct {
+	key      string
+	token    string // is the key's value, or "" if that is not a string, as in a hash
+	observer redis.UniversalClient
 }
 
-// begin is called after the acquisition. Until then, the log ignores all commands.
-func (l *renewalLog) begin(observer redis.UniversalClient, key string, ignores func(context.Context) bool) {
-	l.observer, l.key, l.ignores, l.renewals = observer, key, ignores, make(chan string, 1)
-	l.token.Store(new(l.observer.Get(context.Background(), l.key).Val()))
-}
-
-func (l *renewalLog) observing(connect func() redis.UniversalClient) func() redis.UniversalClient {
-	return func() redis.UniversalClient {
-		client := connect()
-		client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {
-			if l.token.Load() != nil && !l.ignores(ctx) {
-				defer l.record(cmds) // afterwards, because mayRenew looks at the keys
-			}
-			return send(ctx, cmds)
-		}))
-		return client
+// mayRenew reports whether a command that Redis has just executed may be a renewal.
+//
+// A renewal is a command that is meant to extend the lock's lease, whether or not it does. One with a bug counts too, such as
+// one that names the wrong key, because its holder still relies on it. Anything else that a holder sends by itself is a
+// heartbeat, which promises nothing about the lease.
+func (l heldLock) mayRenew(command []string) bool {
+	if l.hasToken(command) {
+		return true
 	}
-}
-
-func (l *renewalLog) record(cmds []redis.Cmder) {
-	name := strings.ToUpper(cmds[0].Name())
-	l.last.Store(&name)
-	if i := slices.IndexFunc(cmds, l.mayRenew); i >= 0 {
-		select {
-		case l.renewals <- nameAndKeys(cmds[i]):
-		default:
+	if isScript(command) {
+		tokenIsUnknown := l.token == "" // so any argument may be the token
+		return tokenIsUnknown || l.mayBuildKey(command)
+	}
+	for _, i := range realredis.KeysOf(command) {
+		key := command[i]
+		if key == l.key || l.extendsCompanion(command, key) || l.missesLock(command, key) {
+			return true
 		}
 	}
+	return false
 }
 
-// nameAndKeys describes a command for the user, as in "PTTL lock:order".
-func nameAndKeys(cmd redis.Cmder) string {
-	command := argumentsOf(cmd)
-	words := []string{strings.ToUpper(cmd.Name())}
-	for _, i := range realredis.KeysOf(command) {
-		words = append(words, cmp.Or(command[i], `""`))
-	}
-	return strings.Join(words, " ")
+// hasToken reports whether a command has the owner token, which only a command about the lock needs.
+func (l heldLock) hasToken(command []string) bool {
+	return l.token != "" && mentions(command, l.token)
 }
 
-// argumentsOf returns a command as Redis receives it, with its name first.
-func argumentsOf(cmd redis.Cmder) (command []string) {
-	for _, arg := range cmd.Args() {
-		command = append(command, faultsim.ArgText(arg))
-	}
-	return command
+// mayBuildKey reports whether a script has the lock's key, or the name from which it can build that key.
+func (l heldLock) mayBuildKey(script []string) bool {
+	return mentions(script, l.key) || mentions(script, nameOfSample)
 }
 
-// mayRenew tells a renewal, even one of the wrong key, from a heartbeat.
-func (l *renewalLog) mayRenew(cmd redis.Cmder) bool {
-	command := argumentsOf(cmd)
-	args, token := strings.Join(command[1:], " "), *l.token.Load()
-	hasToken := token != "" && strings.Contains(args, token)
-	if strings.HasPrefix(cmd.Name(), "eval") || cmd.Name() == "fcall" {
-		tokenIsUnknown, mayBuildKey := token == "", strings.Contains(args, nameOfSample) || strings.Contains(args, l.key)
-		return hasToken || tokenIsUnknown || mayBuildKey
-	}
-	return hasToken || slices.ContainsFunc(realredis.KeysOf(command), func(i int) bool {
-		key, updates := command[i], cmd.Name() == "set" && slices.Contains(strings.Fields(strings.ToLower(args)), "xx")
-		extends := strings.Contains(cmd.Name(), "expire") || cmd.Name() == "getex" || updates
-		extendsCompanion, mayMeanLock := extends && strings.Contains(key, l.key), extends || key == "" || strings.Contains(key, nameOfSample)
-		missesLock := mayMeanLock && l.observer.Exists(context.Background(), key).Val() == 0
-		return key == l.key || extendsCompanion || missesLock
-	})
+// extendsCompanion reports whether a command extends a key that belongs to the lock, such as lock:order:info. The watchdog
+// may have mixed up the two.
+func (l heldLock) extendsCompanion(command []string, key string) bool {
+	return extendsKey(command) && strings.Contains(key, l.key)
 }
 
-// await returns the next renewal, or "" after the limit.
-func (l *renewalLog) await(limit time.Duration) (renewal string) {
-	select {
-	case renewal = <-l.renewals:
-	case <-time.After(limit):
+// missesLock reports whether a command seems to be meant for the lock but names a key that doesn't exist, such as the lock's
+// name without its prefix. It asks Redis. A heartbeat's key would exist by now.
+func (l heldLock) missesLock(command []string, key string) bool {
+	mayMeanLock := extendsKey(command) || key == "" || strings.Contains(key, nameOfSample)
+	return mayMeanLock && l.observer.Exists(context.Background(), key).Val() == 0
+}
+
+func isScript(command []string) bool {
+	name := strings.ToLower(command[0])
+	return strings.HasPrefix(name, "eval") || name == "fcall"
+}
+
+// extendsKey reports whether a command can give an existing key a new TTL. A SET without XX doesn't count, because heartbeats
+// use that.
+func extendsKey(command []string) bool {
+	name := strings.ToLower(command[0])
+	if name == "set" {
+		return slices.ContainsFunc(command, func(arg string) bool { return strings.EqualFold(arg, "xx") })
 	}
-	return renewal
+	return strings.Contains(name, "expire") || name == "getex"
+}
+
+// mentions reports whether any argument of a command contains the text.
+func mentions(command []string, text string) bool {
+	return slices.ContainsFunc(command[1:], func(arg string) bool { return strings.Contains(arg, text) })
 }
