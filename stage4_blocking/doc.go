@@ -21,9 +21,12 @@
 // before the woken waiter does. A holder that crashes wakes no one, so each
 // waiter also retries when the lease expires (see retry.go).
 //
-// A frozen waiter still counts as a receiver, as does a dead one if a client uses
-// PSUBSCRIBE *. So lock:{name}:woken names a woken waiter until it answers, for up
-// to an hour. Once that key is a second old, the next release wakes all waiters.
+// A frozen waiter still counts as a receiver, as does a dead one if a client
+// uses PSUBSCRIBE *. It then swallows the wake-up, and the lock stays idle until
+// another process tries by itself. To keep that from happening for each frozen
+// waiter, lock:{name}:woken records a woken waiter until it answers, for up to
+// an hour. Once that key is a second old, the next release wakes all waiters,
+// and only the live ones join the queue again.
 //
 // # Late and lost replies
 //
