@@ -39,7 +39,12 @@ func (rt *ruleTest) processWith(client redis.UniversalClient, name string) *proc
 	if subject.As != nil && rt.processes > 0 {
 		subject = subject.As(rt.processes)
 	}
-	p := &process{client: client, letter: string(rune('A' + rt.processes)), transcript: rt.transcript, meanwhile: make(chan func(), 2*commandsPerCall)}
+	p := &process{
+		client:     client,
+		letter:     string(rune('A' + rt.processes)),
+		transcript: rt.transcript,
+		meanwhile:  make(chan func(), 2*commandsPerCall),
+	}
 	rt.processes++
 	p.Locker = subject.New(p.client, name)
 	p.client.AddHook(clienthook.Hook(func(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) error {

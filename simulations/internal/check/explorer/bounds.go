@@ -22,7 +22,8 @@ type Bounds struct {
 	Check    []oracle.Invariant // nil: oracle.Promises of the subject
 	Ignore   []oracle.Invariant // violations of these end their run, but not the exploration
 
-	// ExceptLostReplies lets a key stay until its TTL after a lost reply or a failed TryLock. It is set for every lock without Lock.
+	// ExceptLostReplies lets a key stay until its TTL after a lost reply or a failed TryLock.
+	// It is set for every lock without Lock.
 	ExceptLostReplies bool
 
 	// ExcuseDelays has promises for which a delay of up to one TTL is no violation, so that it cannot hide a worse one.

@@ -74,6 +74,8 @@ func cannotRepeatUnlock(f findings.Finding) bool {
 	if f.Bounds == nil || f.Bounds.UnlockOnce || last.Error == trace.GaveUp || last.Conflict.Kind != trace.NotReleased {
 		return false
 	}
-	first := slices.IndexFunc(f.Run.Trace, func(e trace.Event) bool { return e.Actor == last.Actor && e.Kind == trace.Failed && e.Call == "Unlock" })
+	first := slices.IndexFunc(f.Run.Trace, func(e trace.Event) bool {
+		return e.Actor == last.Actor && e.Kind == trace.Failed && e.Call == "Unlock"
+	})
 	return first > 0 && f.Run.Trace[first-1:first].HasFault() && f.Run.Trace[first].Conflict.Kind == trace.NotReleased
 }

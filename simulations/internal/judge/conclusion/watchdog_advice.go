@@ -22,8 +22,8 @@ func (c Conclusion) releaseAdvice() []string {
 	if _, isProgram := commands.CutProgram(c.Argument); isProgram {
 		report = `"lost"`
 	}
-	return []string{i18n.Sprintf("After a failed renewal, the watchdog frees the lock while the holder still relies on its lease. "+
-		"Keep the lock after a failed renewal, or report the loss first through %s.", report)}
+	return []string{i18n.Sprintf("After a failed renewal, the watchdog frees the lock while the holder still relies on "+
+		"its lease. Keep the lock after a failed renewal, or report the loss first through %s.", report)}
 }
 
 // freesLockWithinLease reports whether the race renewal-gives-up has two holders. It ends early if the lease expires.

@@ -1,6 +1,7 @@
 // Package oracle decides who owns the lock, from what Redis holds, and which promises are broken. Begin with oracle.go; then
-// calls.go (what the locks report), server.go (what Redis holds), owner.go (who owns the lock, and who must in a race), admission.go
-// (locks whose key does not show the owner), handoff.go, steps.go (the explorer's checks), record.go, holder.go and promises.go.
+// calls.go (what the locks report), server.go (what Redis holds), owner.go (who owns the lock, and who must in a race),
+// admission.go (locks whose key does not show the owner), handoff.go, steps.go (the explorer's checks), record.go, holder.go and
+// promises.go.
 //
 // # Who holds the lock
 //

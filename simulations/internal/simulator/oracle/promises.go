@@ -93,7 +93,8 @@ func leavesLockBehind(run trace.Trace) bool {
 	})
 }
 
-// ExceptLostReplies reports whether a lock may leave its key until the TTL after a lost reply or a failed TryLock, because it cannot wait.
+// ExceptLostReplies reports whether a lock may leave its key until the TTL after a lost reply or a failed TryLock,
+// because it cannot wait.
 func ExceptLostReplies(subject locks.Subject) bool {
 	_, waits := subject.Sample().(locks.Waiter)
 	return !waits

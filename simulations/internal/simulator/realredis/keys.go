@@ -33,7 +33,8 @@ func KeysOf(command []string) (indexes []int) {
 		counted(1)
 	case "blpop", "brpop", "bzpopmin", "bzpopmax":
 		end = len(command) - 1
-	case "rename", "renamenx", "copy", "smove", "lmove", "blmove", "rpoplpush", "brpoplpush", "zrangestore", "geosearchstore", "lcs":
+	case "rename", "renamenx", "copy", "smove", "lmove", "blmove", "rpoplpush", "brpoplpush",
+		"zrangestore", "geosearchstore", "lcs":
 		end = 3
 	case "object", "memory", "xgroup", "xinfo":
 		first, end = 2, 3
