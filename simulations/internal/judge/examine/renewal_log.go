@@ -52,7 +52,7 @@ func (l *renewalLog) record(cmds []redis.Cmder) {
 	name := strings.ToUpper(cmds[0].Name())
 	l.last.Store(&name)
 	for _, cmd := range cmds {
-		if command := argumentsOf(cmd); l.lock.mayRenew(command) {
+		if command := faultsim.Arguments(cmd); l.lock.mayRenew(command) {
 			select {
 			case l.renewals <- nameAndKeys(command):
 			default:
@@ -69,14 +69,6 @@ func (l *renewalLog) await(limit time.Duration) (renewal string) {
 	case <-time.After(limit):
 	}
 	return renewal
-}
-
-// argumentsOf returns a command as Redis receives it, with its name first.
-func argumentsOf(cmd redis.Cmder) (command []string) {
-	for _, arg := range cmd.Args() {
-		command = append(command, faultsim.ArgText(arg))
-	}
-	return command
 }
 
 // nameAndKeys describes a command for the user, as in "PTTL lock:order".

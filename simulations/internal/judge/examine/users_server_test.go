@@ -98,6 +98,20 @@ func TestNoCommandReachesTheUsersKeys(t *testing.T) {
 		c := replayOnServer(t, onRealServer(func(ctx context.Context, c client, _ string) { c.FlushDB(ctx) }), "misdelete")
 		require.Contains(t, c.Reason, "FLUSHDB")
 	})
+	t.Run("a forbidden script that the server knows", func(t *testing.T) {
+		useServerWithData(t)
+		script := redis.NewScript("return redis.call('FLUSHALL')")
+		server, err := realredis.FromEnvironment()
+		require.NoError(t, err)
+		application := server.Connect()
+		defer application.Close()
+		require.NoError(t, script.Load(t.Context(), application).Err())
+		c := replayOnServer(t, onRealServer(func(ctx context.Context, c client, _ string) {
+			script.Run(ctx, c, nil)
+			script.Run(ctx, c, nil)
+		}), "misdelete")
+		require.Contains(t, c.Reason, "FLUSHALL")
+	})
 	t.Run("a long command with its own key", func(t *testing.T) {
 		useServerWithData(t)
 		c := replayOnServer(t, onRealServer(func(ctx context.Context, c client, own string) {

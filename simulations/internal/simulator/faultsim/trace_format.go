@@ -156,6 +156,14 @@ func firstArg(cmd redis.Cmder) string {
 	return ""
 }
 
+// Arguments returns a command as the client sends it, with its name first.
+func Arguments(cmd redis.Cmder) (command []string) {
+	for _, arg := range cmd.Args() {
+		command = append(command, ArgText(arg))
+	}
+	return command
+}
+
 // ArgText is an argument as the client sends it.
 func ArgText(arg any) string {
 	switch arg := arg.(type) {
