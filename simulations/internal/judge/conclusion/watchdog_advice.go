@@ -26,10 +26,11 @@ func (c Conclusion) releaseAdvice() []string {
 		"its lease. Keep the lock after a failed renewal, or report the loss first through %s.", report)}
 }
 
-// freesLockWithinLease reports whether the race renewal-gives-up has two holders. It ends early if the lease expires.
+// freesLockWithinLease reports whether the race renewal-gives-up has two holders, or a lease that was cut short. The race ends
+// early if the lease expires by itself.
 func freesLockWithinLease(f findings.Finding) bool {
-	hasOverlap := f.Invariant == oracle.Exclusion && f.Conflict().Conflict.Kind == trace.Overlap
-	return f.Race == races.RenewalGivesUp.Name && hasOverlap
+	kind := f.Conflict().Conflict.Kind
+	return f.Race == races.RenewalGivesUp.Name && (kind == trace.Overlap || kind == trace.ShortLease)
 }
 
 // mistakenWatchdogAdvice is for a lock that has to keep its lease only because the judge believes that it has a watchdog. The

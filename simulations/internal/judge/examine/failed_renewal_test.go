@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -19,7 +20,8 @@ import (
 	"redislocklab/simulations/locks"
 )
 
-// reactingLock renews its lease, and takes some steps after a failed renewal: "retry", "tell" or "release".
+// reactingLock renews its lease, and takes some steps after a failed renewal: "retry", "tell", "release" or "shorten".
+// With "heartbeat", it sends another command before each renewal.
 type reactingLock struct {
 	client     redis.UniversalClient
 	key, token string
@@ -48,6 +50,9 @@ func (l *reactingLock) watch(held context.Context, tell func(), token string, tt
 			return
 		case <-time.After(ttl * l.percent / 100):
 		}
+		if slices.Contains(l.reaction, "heartbeat") {
+			l.client.Set(ctx, "alive", 1, time.Minute)
+		}
 		if l.client.Eval(ctx, renewScript, keys, token, ttl.Milliseconds()).Err() == nil {
 			continue
 		}
@@ -57,6 +62,8 @@ func (l *reactingLock) watch(held context.Context, tell func(), token string, tt
 				l.client.Eval(ctx, renewScript, keys, token, ttl.Milliseconds())
 			case "tell":
 				tell()
+			case "shorten":
+				l.client.Eval(ctx, renewScript, keys, token, 1)
 			case "release":
 				l.client.Eval(ctx, ReleaseScript, keys, token)
 			}
@@ -94,6 +101,9 @@ func TestWatchdogMustNotFreeTheLockSilently(t *testing.T) {
 		{"tell release", true, verdict.Holds},
 		{"release", false, verdict.Broken},
 		{"release", true, verdict.Broken},
+		{"heartbeat", false, verdict.Holds},
+		{"heartbeat release", false, verdict.Broken},
+		{"shorten", false, verdict.Broken},
 		{"retry release", false, verdict.Broken},
 	} {
 		for _, percent := range []time.Duration{5, 33, 50, 75} {

@@ -45,7 +45,8 @@ type Process struct {
 	awaited          atomic.Int32  // see AwaitedReplies
 	startsLate       bool          // see StartsLate
 
-	distinct map[string]bool // see PauseAtDistinctCommand; nil: no such pause is planned
+	distinct      map[string]bool // see PlanAtDistinctCommand; nil: no such fault is planned
+	distinctFault faults.ID
 
 	history           []observation
 	messagesRead      []int  // how many of each server's are in history
