@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"syscall"
 	"testing"
@@ -128,19 +129,27 @@ func TestDatabaseIsEmptyAfterTheLockHasEndedTheChild(t *testing.T) {
 	require.Contains(t, replay.stdout.String(), "BROKEN")
 }
 
-func TestDatabaseIsEmptyAfterCtrlC(t *testing.T) {
-	db := newUsersDatabase(t)
-	replay := startReplay(t, "hang")
-	for db.calls("incr") == 0 {
-		select {
-		case <-replay.ended:
-			t.Fatalf("the replay has ended before Ctrl-C: %s%s", &replay.stdout, &replay.stderr)
-		case <-time.After(10 * time.Millisecond):
-		}
+// Ctrl-C sends SIGINT, and closing the terminal sends SIGHUP.
+func TestDatabaseIsEmptyAfterASignal(t *testing.T) {
+	for _, end := range []syscall.Signal{syscall.SIGINT, syscall.SIGHUP, syscall.SIGTERM} {
+		t.Run(end.String(), func(t *testing.T) {
+			if signal.Ignored(end) {
+				t.Skip("the lab would inherit that this signal is ignored")
+			}
+			db := newUsersDatabase(t)
+			replay := startReplay(t, "hang")
+			for db.calls("incr") == 0 {
+				select {
+				case <-replay.ended:
+					t.Fatalf("the replay has ended before the signal: %s%s", &replay.stdout, &replay.stderr)
+				case <-time.After(10 * time.Millisecond):
+				}
+			}
+			require.NoError(t, syscall.Kill(-replay.cmd.Process.Pid, end))
+			require.EqualValues(t, interrupted, replay.wait())
+			db.requireOnlyKeys(replay)
+		})
 	}
-	require.NoError(t, replay.pressCtrlC())
-	require.EqualValues(t, interrupted, replay.wait())
-	db.requireOnlyKeys(replay)
 }
 
 // The test takes the part of a second judge, whose race lasts for the whole replay.

@@ -125,9 +125,13 @@ const limits = "This result is valid only within these bounds, and no Redis fail
 // interrupted is the exit status after Ctrl-C.
 const interrupted exitStatus = 130
 
-// interruptible returns a context that ends at Ctrl-C or SIGTERM, and with it a process that judges a lock.
+// interruptible returns a context that ends at Ctrl-C, SIGTERM or SIGHUP, and with it a process that judges a lock.
 func interruptible() (context.Context, context.CancelFunc) {
-	return signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // under nohup, closing the terminal must not end the command
+		signals = append(signals, syscall.SIGHUP)
+	}
+	return signal.NotifyContext(context.Background(), signals...)
 }
 
 // untilInterrupted returns a function that shows the progress of an exploration in a terminal, and returns
