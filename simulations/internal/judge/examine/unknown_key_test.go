@@ -38,7 +38,7 @@ func TestKeyThatTheJudgeCannotLearn(t *testing.T) {
 		lock := lockForRealServer(t, `l.key = strings.NewReplacer("{", "", "}", "").Replace(l.key)`)
 		c := concludeLock(t, lock)
 		require.Equal(t, verdict.NotJudged, c.Verdict)
-		require.Contains(t, c.Reason, "lock:{NAME}")
+		require.Regexp(t, `lock:\{NAME\}.*Subject.Key`, c.Reason, "a replay prints only the reason")
 		require.Regexp(t, "Subject.*Key", adviceOf(c))
 		require.NotContains(t, c.Reason+adviceOf(c), "REDIS_URL")
 
