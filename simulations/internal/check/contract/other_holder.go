@@ -38,6 +38,7 @@ func (rt *ruleTest) anotherHolderFor(ttl time.Duration) *otherHolder {
 
 // renew resets the key's TTL and says so in the transcript.
 func (h *otherHolder) renew(ttl time.Duration) {
+	h.inspect() // the renewal would erase a changed TTL
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.rt.noError(h.rt.observer.PExpire(h.rt.ctx, h.rt.key(), ttl).Err(), "PEXPIRE")
