@@ -178,10 +178,10 @@ func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 // remains for one ttl. If its subscription hangs, Lock still notices a release
 // within ten seconds.
 //
-// Frozen waiters, however many, leave the lock idle for at most a second longer
-// than a waiter sleeps: ten seconds, or the holder's ttl, if that is shorter.
-// That limit applies to one stretch, and another can follow if a frozen process
-// resumes or if the holder froze together with its waiters.
+// Frozen waiters, however many, leave the lock idle for at most eleven seconds
+// at a stretch. It takes one second to recognize them, and a live waiter sleeps
+// for ten seconds, or the holder's ttl, if that is shorter. Another stretch can
+// follow if a frozen process resumes, or if the holder froze with its waiters.
 func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 	_, err := l.acquire(ctx, ttl, l.orAbandon(l.wait))
 	return err
