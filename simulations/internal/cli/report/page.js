@@ -146,11 +146,16 @@ function compareWith(other) {
   revealStep(shown);
 }
 
-// moveTo reports whether the target is another row.
+// moveTo reports whether the target is another row. A reader who could see the marked row of a list stays in that list.
 function moveTo(target) {
-  const view = currentView(), current = view.shown && targetRow(view, target);
+  const view = currentView();
+  if (!view.shown || !leadsSomewhere(view, target)) return false;
+  const current = targetRow(view, target);
+  const followed = view.shown.filter(run => run.broken || target !== 'break');
+  const inList = followed.filter(showsMarkedRow);
   if (current) navigate({ ...view, current });
-  if (view.shown && leadsSomewhere(view, target)) revealStep(view.shown.filter(run => run.broken || target !== 'break'), true);
+  if (inList.length > 0) scrollToShow(inList.map(markedRow));
+  else revealStep(followed, true);
   return Boolean(current);
 }
 
@@ -183,20 +188,15 @@ byID('compare').addEventListener('change', event => compareWith(runs.find(run =>
 addEventListener('hashchange', () => { // after a click on a link, or Back
   byID('controls').style.marginTop = '';
   render();
-  if (restorePlace()) return;
-  if (sections.includes(location.hash.slice(1))) {
-    const section = byID(location.hash.slice(1));
-    section.scrollIntoView(); // render may have moved it
-    section.querySelector('h2').focus();
-  } else {
-    document.querySelector('.highlight:not([hidden]), .run:not([hidden]) h2')?.focus();
-    if (!byID('note').hidden) byID('note').scrollIntoView({ block: 'nearest' });
-    revealOpened();
-  }
+  if (restorePlace() || revealSection()) return;
+  document.querySelector('.highlight:not([hidden]), .run:not([hidden]) h2')?.focus();
+  document.querySelector('#error:not([hidden]), #note:not([hidden])')?.scrollIntoView({ block: 'nearest' });
+  revealOpened();
 });
 addEventListener('load', () => requestAnimationFrame(() => { // after the browser has scrolled to the fragment
-  if (!restorePlace()) revealOpened();
-  for (const type of ['click', 'scrollend']) addEventListener(type, recordPlace);
+  if (!restorePlace() && !revealSection()) revealOpened();
+  for (const type of ['click', 'beforeunload']) addEventListener(type, recordPlace);
+  addEventListener('scroll', recordPlaceSoon);
 }));
 byID('runs').append(...document.querySelectorAll('#others .run'));
 for (const list of document.querySelectorAll('.run details')) list.open = false; // it shows how the run ends

@@ -24,21 +24,39 @@ function marksOf({ element, steps }) {
   return [element.querySelector('.current .r'), steps.at(-1).group.matches('.current') && element.querySelector('.outcome')];
 }
 
+// markedRow returns the row of a run's latest step in its list of steps.
+const markedRow = ({ steps }) => (steps.findLast(({ group }) => !group.matches('.later')) ?? steps[0]).row;
+
+// showsMarkedRow reports whether a run's list is open, and at least a part of its marked row is on the screen.
+function showsMarkedRow(run) {
+  const row = markedRow(run);
+  return run.element.querySelector('details').open && Math.abs(distanceTo([row])) < row.offsetHeight;
+}
+
 // revealStep shows the current step in the pictures, or in an open list of steps if that is closer. With withSource, it includes
 // the marked source lines if there is room. If the runs are below each other, it follows the one on the screen.
 function revealStep(shown, withSource) {
   const followed = isSideBySide() ? shown : shown.toSorted((a, b) => heightOnScreen(b) - heightOnScreen(a)).slice(0, 1);
   const marks = followed.flatMap(marksOf), lines = followed.map(({ element }) => withSource && isSideBySide() && element.querySelector('.source .current'));
-  const rows = followed.filter(({ element }) => element.querySelector('details').open)
-    .map(({ steps }) => (steps.findLast(({ group }) => !group.matches('.later')) ?? steps[0]).row);
+  const rows = followed.filter(({ element }) => element.querySelector('details').open).map(markedRow);
   if (rows.length > 0 && Math.abs(distanceTo(rows)) <= Math.abs(distanceTo(marks))) scrollToShow(rows); else scrollToShow(marks, lines);
 }
 
+// revealSection shows the section that the URL names, and reports whether there is one. The browser's own jump is not
+// enough, because render may move the section, and a reload doesn't jump at all.
+function revealSection() {
+  const name = location.hash.slice(1);
+  if (!sections.includes(name)) return false;
+  byID(name).scrollIntoView();
+  byID(name).querySelector('h2').focus();
+  return true;
+}
+
 // revealOpened shows the step that a URL names, or else the run's heading and, if there is room, its violation. It leaves the
-// page alone if the reader needs something else first: a section, a note, or the summary of their own lock.
+// page alone if the reader needs something else first: a note or the summary of their own lock.
 function revealOpened() {
   const fragment = location.hash.slice(1), startsWithSummary = fragment === '' && !byID('about'), { shown } = currentView();
-  if (!shown || sections.includes(fragment) || !byID('note').hidden || startsWithSummary) return;
+  if (!shown || !byID('note').hidden || startsWithSummary) return;
   if ('step' in parseParameters(fragment)) revealStep(shown);
   else scrollToShow([shown[0].element.querySelector('h2')], isSideBySide() ? shown.flatMap(marksOf) : []);
 }
@@ -58,8 +76,16 @@ function keepInPlace(button, change) {
 // each entry of its history records the place. Below the controls, that counts from the end of the page.
 const cells = [...document.querySelectorAll('#races a, #shop a')];
 let renderedHash;
+let placeTimer;
+
+// recordPlaceSoon waits until the scrolling has stopped, because Safari allows only 100 calls of replaceState in 30 seconds.
+function recordPlaceSoon(event) {
+  clearTimeout(placeTimer);
+  placeTimer = setTimeout(recordPlace, 300, event);
+}
 
 function recordPlace({ target }) {
+  clearTimeout(placeTimer); // After a click, the timer must not write into the entry that the click opens.
   if (location.hash !== renderedHash) return; // the new entry has no place yet
   const fromEnd = byID('controls').getBoundingClientRect().bottom < innerHeight - 1;
   history.replaceState({ fromEnd, y: scrollY - (fromEnd ? document.body.scrollHeight : 0), cell: cells.indexOf(target) }, '');

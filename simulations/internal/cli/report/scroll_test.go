@@ -51,6 +51,44 @@ func TestSteppingFollowsAnOpenList(t *testing.T) {
 	})
 }
 
+// lostRows is a function that scrolls down to the marked row of a run's list and presses Next twice. It returns the
+// addresses at which the marked row is out of sight.
+const lostRows = `((run, current) => {
+	const marked = () => run.element.querySelector('tr[aria-current]');
+	navigate({ shown: [run], current });
+	run.element.querySelector('details').open = true;
+	scrollTo(0, 0);
+	scrollToShow([marked()]);
+	return [1, 2].flatMap(() => {
+		document.querySelector('[data-target=next]').click();
+		return ` + isInSight + `(marked()) ? [] : [location.hash];
+	});
+})`
+
+func TestMarkedRowStaysOnTheScreen(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.open(file, "")
+	onBothScreens(t, c, func() {
+		for address, step := range map[string]int{tallRun: 14, "race=handoff&lock=stage4_blocking": 11} {
+			require.Empty(t, run[[]string](c, `%s(runs.find(run => run.element.id === %q), %d)`, lostRows, address, step))
+		}
+		require.Empty(t, run[[]string](c, `runs.flatMap(run => %s(run, Math.max(1, run.steps.length - 2)))`, lostRows))
+	})
+}
+
+func TestErrorComesIntoView(t *testing.T) {
+	c, file, _ := startLab(t)
+	onBothScreens(t, c, func() {
+		c.open(file, tallRun)
+		c.settle()
+		run[any](c, `scrollTo(0, 900)`)
+		c.visit(tallRun + "x")
+		c.settle()
+		require.Greater(t, run[float64](c, `byID('error').getBoundingClientRect().top`), -1.0)
+		require.True(t, run[bool](c, `byID('error').getBoundingClientRect().bottom < innerHeight`))
+	})
+}
+
 func TestButtonsStayBelowThePointer(t *testing.T) {
 	c, file, page := startLab(t)
 	addresses := []string{tallRun, shopPause, "race=gc-pause&lock=stage2_owner_token", "race=crash-before-expire&lock=stage1_setnx"}
@@ -103,9 +141,7 @@ func TestReloadAndBackKeepThePlace(t *testing.T) {
 			c.settle()
 			run[any](c, `currentView().shown[0].element.querySelector('details').open = true; scrollBy(0, `+top+` + 120)`)
 			c.settle()
-			c.call("Page.reload", nil, nil)
-			c.next(func(m message) bool { return m.Method == "Page.loadEventFired" })
-			c.settle()
+			c.reload()
 			require.InDelta(t, -120, run[float64](c, top), 1, "reload of %q", address)
 
 			run[any](c, `cells[0].click()`)
