@@ -48,9 +48,6 @@ function solve({ states }, from) {
 
 const gameFragment = (game, path) => `#play=${game.lock}&moves=${path.map(move => move.step).join('')}`;
 
-// reachedByPlayer is the fragment of the latest position to which the player has made every move.
-let reachedByPlayer = '';
-
 // showGame shows a game, or hides all if there is none.
 function showGame(played) {
   if (!games.length) return;
@@ -78,8 +75,7 @@ function showGame(played) {
   byID('game-moves').replaceChildren(state.moves ? localize('Next step: ') : '', ...(state.moves ?? []).map(move => moveButton(move, gameFragment(game, [...path, move]))));
   const status = byID('game-status');
   status.className = state.broken ? 'BROKEN' : '';
-  const ending = reachedByPlayer === gameFragment(game, path) ? localize('You won in %s moves.', path.length) : localize('This took %s moves.', path.length);
-  status.textContent = state.broken ? `${state.broken} ${ending}`
+  status.textContent = state.broken ? `${state.broken} ${localize('You won in %s moves.', path.length)}`
     : state.moves ? '' : localize('Both processes finished without breaking the promise. Undo a few moves and try another order.');
   byID('game-undo').disabled = byID('game-restart').disabled = path.length === 0;
   byID('game-hint').disabled = byID('game-solve').disabled = Boolean(state.broken);
@@ -101,11 +97,17 @@ function moveButton(move, fragment) {
   const button = document.createElement('button');
   button.textContent = move.does;
   button.addEventListener('click', () => {
-    if (currentGame().path.length === 0 || reachedByPlayer.startsWith(location.hash)) reachedByPlayer = fragment;
     location.hash = fragment; // which replaces all buttons
-    addEventListener('hashchange', () => (byID('game-moves').querySelector('button') ?? byID('game-undo')).focus(), { once: true });
+    addEventListener('hashchange', focusAfterMove, { once: true });
   });
   return button;
+}
+
+// focusAfterMove focuses the next move. After the last one, it focuses Undo but shows the status, which may be far below.
+function focusAfterMove() {
+  const next = byID('game-moves').querySelector('button');
+  (next ?? byID('game-undo')).focus({ preventScroll: !next });
+  if (!next) scrollToShow([byID('game-status')]);
 }
 
 function currentGame() {
@@ -128,9 +130,10 @@ if (games.length) {
   });
   byID('game-solve').addEventListener('click', () => {
     const { game, path, at } = currentGame(), rest = solve(game, at);
-    reachedByPlayer = rest && reachedByPlayer.startsWith(location.hash) ? location.hash : ''; // even if the player has won this way before
     location.hash = gameFragment(game, rest ? [...path, ...rest] : solve(game, 0));
     addEventListener('hashchange', () => { // after showGame
+      const solved = currentGame();
+      byID('game-status').textContent = `${solved.state.broken} ${localize('This took %s moves.', solved.path.length)}`;
       if (!rest) byID('game-status').prepend(localize('Your moves could no longer win, so this solution replaces them.'), ' ');
       scrollToShow([byID('game-status')]);
     }, { once: true });

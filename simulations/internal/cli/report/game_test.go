@@ -117,7 +117,7 @@ func TestHintsLeadToAWin(t *testing.T) {
 			require.Less(t, moves, 30, at.Hash)
 			at = run[game](c, clickAndRead, readGame, advisedMove)
 		}
-		require.Equal(t, !strings.Contains(start, "moves="), strings.Contains(at.Status, "You won"), "%s: %s", at.Hash, at.Status)
+		require.Contains(t, at.Status, "You won", at.Hash)
 	}
 	require.Empty(t, c.console)
 }
@@ -133,15 +133,32 @@ func TestShortestSolutionSaysIfItReplacesMoves(t *testing.T) {
 	}
 }
 
-func TestNoCreditForAMoveOfTheSolution(t *testing.T) {
+func TestWinSurvivesAReload(t *testing.T) {
 	c, file, _ := startLab(t)
 	c.open(file, "play=stage2_owner_token")
-	run[game](c, clickAndRead, readGame, `document.querySelector('#game-moves button')`)
 	solved := run[game](c, clickAndRead, readGame, `byID('game-solve')`)
+	require.Contains(t, solved.Status, "This took 6 moves.")
 	run[game](c, clickAndRead, readGame, `byID('game-undo')`)
-	again := run[game](c, clickAndRead, readGame, `[...byID('game-moves').children].find(move => move.textContent.includes('DEL'))`)
-	require.Equal(t, solved.Hash, again.Hash)
-	require.NotContains(t, again.Status, "You won")
+	c.reload()
+	const lastMove = `[...byID('game-moves').children].find(move => move.textContent.includes('DEL'))`
+	require.Contains(t, run[game](c, clickAndRead, readGame, lastMove).Status, "You won in 6 moves.")
+	c.reload()
+	require.Contains(t, run[game](c, readGame).Status, "You won in 6 moves.")
+}
+
+func TestWinIsOnTheScreenOfAPhone(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.usePhone()
+	c.open(file, "play=stage5_renewal&moves=BAAtBtBAAAA")
+	c.settle()
+	run[any](c, `scrollTo(0, document.body.scrollHeight)`)
+	require.Negative(t, run[float64](c, `byID('game-undo').getBoundingClientRect().bottom`), "the game is too short")
+	const moveOfB = `byID('game-moves').children[currentGame().state.moves.findIndex(move => move.step === 'B')]`
+	require.Contains(t, run[game](c, clickAndRead, readGame, moveOfB).Status, "12 moves")
+	c.settle()
+	require.Greater(t, run[float64](c, `byID('game-status').getBoundingClientRect().top`), 0.0)
+	require.Less(t, run[float64](c, `byID('game-status').getBoundingClientRect().bottom - innerHeight`), 0.0)
+	require.Equal(t, "game-undo", run[string](c, `document.activeElement.id`))
 }
 
 func TestGameSaysIfTheLockNeverMadeThePromise(t *testing.T) {
