@@ -16,8 +16,8 @@ import (
 	"fmt"
 	"html/template"
 	"io"
+	"regexp"
 	"slices"
-	"strings"
 
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/picture"
@@ -69,11 +69,14 @@ var (
 	shopScript string
 )
 
+// namePart matches one part of a name, which may break after an underscore or a slash.
+var namePart = regexp.MustCompile(`[^_/]*[_/]?`)
+
 func pageTemplates() *template.Template {
 	var said narration
 	functions := template.FuncMap{
 		"inc":   func(i int) int { return i + 1 },
-		"parts": func(name string) []string { return strings.SplitAfter(name, "_") }, // where a name may break
+		"parts": func(name string) []string { return namePart.FindAllString(name, -1) },
 		"note":  func(t Table) string { return t.note },
 
 		"narrate":          said.add,

@@ -181,6 +181,20 @@ func TestPageOfAUsersLock(t *testing.T) {
 	})
 }
 
+func TestPathOfAUsersLockLeavesRoomForTheStages(t *testing.T) {
+	c := startChromium(t)
+	page := userPage(t)
+	broken := page.Tables[0].Rows[0][0]
+	page.Tables = []report.Table{{
+		Locks: []string{"../shared/cases/extends_anybodys", "stage3_lua", "stage5_renewal"},
+		Rows:  [][]report.Run{{broken, broken, broken}},
+	}}
+	page.Tables[0].Rows[0][0].Race = "crash-before-expire"
+	c.usePhone()
+	c.open(write(t, page), "races")
+	require.Zero(t, run[int](c, `(table => table.scrollWidth - table.clientWidth)(document.querySelector('#races .scrollable'))`))
+}
+
 func TestHintAndSolutionComeIntoView(t *testing.T) {
 	c, file, _ := startLab(t)
 	c.usePhone()
