@@ -66,6 +66,15 @@ func TestShopSaysIfARunLacksItsFault(t *testing.T) {
 	}).map(run => run.element.id)`))
 }
 
+func TestDeadConnectionSaysWhyItTestsItsPromise(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.open(file, "race=dead-connection&lock=quorum")
+	const reason = "a holder must not lose its lock just because one of its own renewals hangs"
+	require.Contains(t, run[string](c, `document.body.innerText`), reason)
+	require.Empty(t, run[[]string](c, `runs.filter(run => run.element.textContent.includes(%q) !== (run.race === 'dead-connection'))
+		.map(run => run.element.id)`, reason))
+}
+
 // The wait begins when the first shaded step's command is sent, and ends at the second one.
 func TestWaitsAddUp(t *testing.T) {
 	c, file, page := startLab(t)

@@ -76,14 +76,24 @@ func (s Run) Sentence() string {
 	case s.About == "":
 		return i18n.Sprintf("%s. This run breaks none of the lock's promises.", what)
 	default:
-		return i18n.Sprintf("%s. The lock keeps its %s promise: %s", what, s.About, s.About.MeaningIn(s.Trace))
+		return i18n.Sprintf("%s. The lock keeps its %s promise: %s", what, s.About, s.meaningOf(s.About))
 	}
 	promise, steps := s.Violation.Invariant, drawing.Steps(s.Trace)
 	if against := steps[len(steps)-1].Against; against > 0 && against < len(steps) { // it names no numbers, because those change beside another run
 		return i18n.Sprintf("%s. The %s promise says that %s This run breaks it in the two shaded steps: %s.",
-			what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
+			what, promise, s.meaningOf(promise), s.Violation.Text)
 	}
-	return i18n.Sprintf("%s. The %s promise says that %s This run breaks it: %s.", what, promise, promise.MeaningIn(s.Trace), s.Violation.Text)
+	return i18n.Sprintf("%s. The %s promise says that %s This run breaks it: %s.", what, promise, s.meaningOf(promise), s.Violation.Text)
+}
+
+// meaningOf says what a promise means in this run. In dead-connection, the violation names no earlier command, so the
+// meaning says which one it is.
+func (s Run) meaningOf(promise oracle.Invariant) string {
+	meaning := promise.MeaningIn(s.Trace)
+	if s.Race == "dead-connection" && promise == oracle.Honest {
+		return i18n.Sprintf("%s So a holder must not lose its lock just because one of its own renewals hangs.", meaning)
+	}
+	return meaning
 }
 
 // Promise says briefly how a promise was broken, or which promise was kept.
