@@ -23,7 +23,7 @@ func TestExploreInAnotherModule(t *testing.T) {
 	for _, text := range []string{
 		`"2" is not less than or equal to "1"`,
 		"--- PASS: TestParallel ",
-		"runs pass: 2 processes, no expiry, up to 1 fault (crash)",
+		"runs pass: 2 processes, no forced expiry, up to 1 fault (crash)",
 		"failover: Redis loses its last write",
 		"locktest.Faults(0) excludes",
 		"--- FAIL: TestWorkLimit", "raise locktest.MaxSteps",

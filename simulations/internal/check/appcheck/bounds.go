@@ -64,7 +64,7 @@ func (b Bounds) check() error {
 // String says what an exploration tries, in the language of the output: "up to 1 expiry, no fault".
 func (b Bounds) String() string {
 	comma := i18n.TextIn("clauses", ", ")
-	text := i18n.Count(b.Expiries, i18n.Mark("no expiry"), i18n.Mark("up to 1 expiry"), i18n.Mark("up to %d expiries")) +
+	text := i18n.Count(b.Expiries, i18n.Mark("no forced expiry"), i18n.Mark("up to 1 expiry"), i18n.Mark("up to %d expiries")) +
 		comma + i18n.Count(b.Faults, i18n.Mark("no fault"), i18n.Mark("up to 1 fault"), i18n.Mark("up to %d faults"))
 	if b.Faults > 0 {
 		var names []string

@@ -66,6 +66,15 @@ func TestShopSaysIfARunLacksItsFault(t *testing.T) {
 	}).map(run => run.element.id)`))
 }
 
+// A lease expires in this run because the work is slow, and not because the search made it expire.
+func TestShopSaysThatItForcedNoExpiry(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.open(file, "case=slow&handler=stage3")
+	text := run[string](c, `currentView().shown[0].element.textContent`)
+	require.Contains(t, text, "expires")
+	require.Contains(t, text, "The search covered no forced expiry")
+}
+
 func TestDeadConnectionSaysWhyItTestsItsPromise(t *testing.T) {
 	c, file, _ := startLab(t)
 	c.open(file, "race=dead-connection&lock=quorum")
