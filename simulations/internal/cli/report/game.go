@@ -60,7 +60,8 @@ func Games(t *testing.T) (all []Game) {
 			Command: commands.Make("replay", commands.Stage(lock.Name), exampleSchedule, "", string(promise)),
 		}
 		if own := oracle.Promises(lock); !slices.Contains(own, promise) {
-			g.Kept = i18n.Sprintf("This lock never made that promise. It keeps its own in every interleaving of this game: %s.", strings.Join(oracle.Names(own), ", "))
+			g.Kept = i18n.Sprintf("This lock never made that promise. It keeps its own in every interleaving of this game: %s.",
+				strings.Join(oracle.Names(own), ", "))
 		}
 		for _, state := range explorer.StateGraph(t, lock, explorer.Bounds{Check: []oracle.Invariant{promise}}) {
 			next := gameState{}

@@ -107,7 +107,8 @@ func request(s drawing.Step) string {
 	case s.Kind == trace.Stepped || s.Command.Name == "":
 		return i18n.Sprintf("%s takes the step “%s”", s.Actor, s.Action)
 	case s.Delay > 0:
-		return i18n.Sprintf("%s receives %s, which %s sent at %s", strings.TrimSpace("Redis "+s.Node), strings.TrimSuffix(s.Action, " @"+s.Node), s.Actor, trace.Seconds(s.At-s.Delay))
+		return i18n.Sprintf("%s receives %s, which %s sent at %s",
+			strings.TrimSpace("Redis "+s.Node), strings.TrimSuffix(s.Action, " @"+s.Node), s.Actor, trace.Seconds(s.At-s.Delay))
 	case s.Node != "":
 		return i18n.Sprintf("%s sends %s to node %s", s.Actor, strings.TrimSuffix(s.Action, " @"+s.Node), s.Node)
 	}

@@ -57,9 +57,11 @@ function layOut(run, side, view, positions, divergence) {
   show(run, step => rowOf[step] < drawn, step => rowOf[step] < current);
   const label = run.svg.querySelector('.part');
   label.style.display = divergence >= 0 && divergence < drawn ? '' : 'none';
-  const titles = rows[divergence]?.map((i, n) => view.shown[n].steps[i]?.above ?? 0) ?? []; // the label goes above the tallest one
+  // The label goes above the tallest title of its row.
+  const titles = rows[divergence]?.map((i, n) => view.shown[n].steps[i]?.above ?? 0) ?? [];
   label.setAttribute('transform', `translate(0 ${(positions[divergence] ?? 0) - Math.max(14, ...titles) - 3})`);
-  run.svg.style.setProperty('--share', run.svg.viewBox.baseVal.width / Math.max(...view.shown.map(({ svg }) => svg.viewBox.baseVal.width)));
+  const widest = Math.max(...view.shown.map(({ svg }) => svg.viewBox.baseVal.width));
+  run.svg.style.setProperty('--share', run.svg.viewBox.baseVal.width / widest);
   run.svg.setAttribute('viewBox', `0 0 ${run.svg.viewBox.baseVal.width} ${end}`);
 }
 

@@ -79,11 +79,13 @@ func (s Run) Sentence() string {
 		return i18n.Sprintf("%s. The lock keeps its %s promise: %s", what, s.About, s.meaningOf(s.About))
 	}
 	promise, steps := s.Violation.Invariant, drawing.Steps(s.Trace)
-	if against := steps[len(steps)-1].Against; against > 0 && against < len(steps) { // it names no numbers, because those change beside another run
+	if against := steps[len(steps)-1].Against; against > 0 && against < len(steps) {
+		// The sentence names no step numbers, because those change beside another run.
 		return i18n.Sprintf("%s. The %s promise says that %s This run breaks it in the two shaded steps: %s.",
 			what, promise, s.meaningOf(promise), s.Violation.Text)
 	}
-	return i18n.Sprintf("%s. The %s promise says that %s This run breaks it: %s.", what, promise, s.meaningOf(promise), s.Violation.Text)
+	return i18n.Sprintf("%s. The %s promise says that %s This run breaks it: %s.",
+		what, promise, s.meaningOf(promise), s.Violation.Text)
 }
 
 // meaningOf says what a promise means in this run. In dead-connection, the violation names no earlier command, so the

@@ -11,9 +11,11 @@ const isSideBySide = () => matchMedia('(min-width: 48rem)').matches;
 // distanceTo returns the shortest scroll that shows the needed elements above the controls. It includes the optional ones if
 // there is room.
 function distanceTo(needed, optional = []) {
-  const margin = 8, room = innerHeight - byID('controls').offsetHeight;
+  const margin = 8;
+  const room = innerHeight - byID('controls').offsetHeight;
   const boxes = [...needed, ...optional].filter(Boolean).map(element => element.getBoundingClientRect());
-  const least = Math.max(...boxes.map(box => box.bottom)) + margin - room, most = Math.min(...boxes.map(box => box.top)) - margin;
+  const least = Math.max(...boxes.map(box => box.bottom)) + margin - room;
+  const most = Math.min(...boxes.map(box => box.top)) - margin;
   return least > most && optional.length > 0 ? distanceTo(needed) : Math.min(Math.max(least, 0), most);
 }
 
@@ -37,9 +39,11 @@ function showsMarkedRow(run) {
 // the marked source lines if there is room. If the runs are below each other, it follows the one on the screen.
 function revealStep(shown, withSource) {
   const followed = isSideBySide() ? shown : shown.toSorted((a, b) => heightOnScreen(b) - heightOnScreen(a)).slice(0, 1);
-  const marks = followed.flatMap(marksOf), lines = followed.map(({ element }) => withSource && isSideBySide() && element.querySelector('.source .current'));
+  const marks = followed.flatMap(marksOf);
+  const lines = followed.map(({ element }) => withSource && isSideBySide() && element.querySelector('.source .current'));
   const rows = followed.filter(({ element }) => element.querySelector('details').open).map(markedRow);
-  if (rows.length > 0 && Math.abs(distanceTo(rows)) <= Math.abs(distanceTo(marks))) scrollToShow(rows); else scrollToShow(marks, lines);
+  if (rows.length > 0 && Math.abs(distanceTo(rows)) <= Math.abs(distanceTo(marks))) scrollToShow(rows);
+  else scrollToShow(marks, lines);
 }
 
 // revealSection shows the section that the URL names, and reports whether there is one. The browser's own jump is not
@@ -55,7 +59,9 @@ function revealSection() {
 // revealOpened shows the step that a URL names, or else the run's heading and, if there is room, its violation. It leaves the
 // page alone if the reader needs something else first: a note or the summary of their own lock.
 function revealOpened() {
-  const fragment = location.hash.slice(1), startsWithSummary = fragment === '' && !byID('about'), { shown } = currentView();
+  const fragment = location.hash.slice(1);
+  const startsWithSummary = fragment === '' && !byID('about');
+  const { shown } = currentView();
   if (!shown || !byID('note').hidden || startsWithSummary) return;
   if ('step' in parseParameters(fragment)) revealStep(shown);
   else scrollToShow([shown[0].element.querySelector('h2')], isSideBySide() ? shown.flatMap(marksOf) : []);
@@ -63,7 +69,9 @@ function revealOpened() {
 
 // keepInPlace makes a change without moving a button of the controls, whose status line describes the step anyway.
 function keepInPlace(button, change) {
-  const before = button.getBoundingClientRect().top, scrolled = scrollY, moved = () => button.getBoundingClientRect().top - before;
+  const before = button.getBoundingClientRect().top;
+  const scrolled = scrollY;
+  const moved = () => button.getBoundingClientRect().top - before;
   change();
   if (Math.abs(moved()) < 1) return;
   scrollTo(0, scrolled);

@@ -31,7 +31,9 @@ function readRun(element) {
   const steps = [...element.querySelectorAll('tbody tr')].map((row, i) => {
     const [, clock, actor, , state] = [...row.cells].map(cell => cell.textContent.trim());
     const owner = parameters.handler ? undefined : state; // the shop has no such column
-    const group = groups[i], y = group.transform.baseVal[0].matrix.f, above = parseFloat(group.firstChild.getAttribute('d').slice('M0-'.length));
+    const group = groups[i];
+    const y = group.transform.baseVal[0].matrix.f;
+    const above = Number(row.dataset.above); // This is how far the step's drawing reaches above y.
     return { row, group, y, above, seconds: parseFloat(clock), actor, owner, says: sentences[row.dataset.says] };
   });
   const broken = element.querySelector('h2 .BROKEN') !== null;
