@@ -93,8 +93,8 @@ function recordPlaceSoon(event) {
 }
 
 function recordPlace({ target }) {
-  clearTimeout(placeTimer); // After a click, the timer must not write into the entry that the click opens.
   if (location.hash !== renderedHash) return; // the new entry has no place yet
+  clearTimeout(placeTimer); // After a click, the timer would forget which cell was clicked.
   const fromEnd = byID('controls').getBoundingClientRect().bottom < innerHeight - 1;
   history.replaceState({ fromEnd, y: scrollY - (fromEnd ? document.body.scrollHeight : 0), cell: cells.indexOf(target) }, '');
 }
