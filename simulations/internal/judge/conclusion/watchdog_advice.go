@@ -18,6 +18,9 @@ func (c Conclusion) releaseAdvice() []string {
 	if !slices.ContainsFunc(c.Findings, func(f findings.Finding) bool { return freesLockWithinLease(f) && c.IsViolation(f) }) {
 		return nil
 	}
+	if slices.ContainsFunc(c.Findings, shortensLeaseUndisturbed) { // the failure is not the cause, but perhaps a wrong unit
+		return nil
+	}
 	report := "Context"
 	if _, isProgram := commands.CutProgram(c.Argument); isProgram {
 		report = `"lost"`
@@ -31,6 +34,10 @@ func (c Conclusion) releaseAdvice() []string {
 func freesLockWithinLease(f findings.Finding) bool {
 	kind := f.Conflict().Conflict.Kind
 	return f.Race == races.RenewalGivesUp.Name && (kind == trace.Overlap || kind == trace.ShortLease)
+}
+
+func shortensLeaseUndisturbed(f findings.Finding) bool {
+	return f.Conflict().Conflict.Kind == trace.ShortLease && findings.Undisturbed(f.Run.Trace)
 }
 
 // mistakenWatchdogAdvice is for a lock that has to keep its lease only because the judge believes that it has a watchdog. The

@@ -16,6 +16,7 @@ import (
 	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/testlevel"
 	"redislocklab/simulations/internal/support/toy"
 	"redislocklab/simulations/locks"
 )
@@ -135,4 +136,16 @@ func TestExpiryIsNotBlamedOnAFailedRenewal(t *testing.T) {
 	found := step.run(step.Finding)
 	require.True(t, found.HasEvent(trace.LeaseEnded), found.Run)
 	require.Equal(t, verdict.Holds, found.Verdict, found.Run)
+}
+
+func TestWrongUnitIsNotBlamedOnAFailedRenewal(t *testing.T) {
+	testlevel.Long(t)
+	s := sessionFor(t, "")
+	s.subject = busyHolder(func(ctx context.Context, l *toy.Locker) {
+		l.Client.Eval(ctx, renewScript, []string{l.Key}, l.Token, 10) // seconds, which PEXPIRE takes for milliseconds
+	})
+	c := concludeWithoutRules(s)
+	found, _ := c.Race(races.RenewalGivesUp.Name)
+	require.Equal(t, trace.ShortLease, found.Conflict().Conflict.Kind, found.Run)
+	require.NotContains(t, strings.Join(c.Guidance, " "), "After a failed renewal")
 }
