@@ -23,7 +23,7 @@ end
 redis.call('LREM', KEYS[2], 0, ARGV[1])
 -- A woken waiter that has been silent for a second is probably frozen, and
 -- others may be too. Then wake them all: only live ones will join again.
--- The record's TTL serves as a clock: it starts at an hour, so the part
+-- The record's TTL acts as a clock: it starts at an hour, so the part
 -- that has run out is the time since the wake-up.
 local second, hour = 1000, 3600000 -- an hour outlasts long work
 local left = redis.call('PTTL', KEYS[3])
