@@ -236,7 +236,7 @@ func TestTheCauseOfAFailureFitsTheScreen(t *testing.T) {
 			{replace("Publish(ctx, key(l.name)", "Publish(ctx, l.name"), `LockandUnlock\.|频道名。`},
 			{replace("return l.client.Publish", "return nil //"), `(wakeit\.|唤醒它。).*SUBSCRIBE.*unlock.lua.*<-`},
 			{replace("\t\tselect {", "if left < 0 { l.client.Del(ctx, key(l.name)) }\nselect {"), `PTTLlock:\{stock\}->-2.*testSET.*ADEL`},
-			{replace("l.release(ctx, l.token)", `l.release(ctx, l.token); l.token = ""`), `clearthetoken\.|不要清除唯一标识。`},
+			{replace("l.release(ctx, l.token)", `l.release(ctx, l.token); l.token = ""`), `withoutanerror\.|或唯一标识。`},
 		},
 		5: {
 			{replace(afterError, "case err != nil: return"), `tryagain.*afteranerror\.|再续期.*重置它。`},
