@@ -181,8 +181,9 @@ func TestDatabaseWithDataDoesNotMatterToOtherCommands(t *testing.T) {
 			require.Contains(t, text, "BROKEN")
 		},
 		"exercise of the shop": func(t *testing.T) {
-			_, err := newLab(t).starterRun([]string{"6"})
+			text, err := newLab(t).starterRun([]string{"9"})
 			require.NoError(t, err)
+			require.Contains(t, text, "handler.go")
 		},
 		"exercise of a lock, and compare": func(t *testing.T) {
 			lab, e := newLab(t), workshop.Exercises()[0]
