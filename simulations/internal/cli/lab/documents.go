@@ -74,7 +74,8 @@ func (l *Lab) judgeOutput(args []string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	lock.StopsEarly, lock.Offline = true, true
+	lock.StopsEarly = true
+	lock.Offline = true // the manual must not depend on REDIS_URL
 	judged, err := l.runLock(lock)
 	return markdown.Fence("text", judgeText(lock, lock.Conclude(judged), detail{}, false)), err
 }
