@@ -102,6 +102,9 @@ func TestWatchdogMustNotFreeTheLockSilently(t *testing.T) {
 		{"tell release", true, verdict.Holds},
 		{"release", false, verdict.Broken},
 		{"release", true, verdict.Broken},
+		{"release tell", true, verdict.Broken},
+		{"retry retry tell release", true, verdict.Holds},
+		{"retry retry release tell", true, verdict.Broken},
 		{"heartbeat", false, verdict.Holds},
 		{"heartbeat release", false, verdict.Broken},
 		{"shorten", false, verdict.Broken},
@@ -138,10 +141,12 @@ func TestExpiryIsNotBlamedOnAFailedRenewal(t *testing.T) {
 	require.Equal(t, verdict.Holds, found.Verdict, found.Run)
 }
 
+// While the race loses the heartbeat, the renewal gets through and cuts the lease short.
 func TestWrongUnitIsNotBlamedOnAFailedRenewal(t *testing.T) {
 	testlevel.Long(t)
 	s := sessionFor(t, "")
 	s.subject = busyHolder(func(ctx context.Context, l *toy.Locker) {
+		l.Client.Set(ctx, "alive", 1, time.Minute)
 		l.Client.Eval(ctx, renewScript, []string{l.Key}, l.Token, 10) // seconds, which PEXPIRE takes for milliseconds
 	})
 	c := concludeWithoutRules(s)

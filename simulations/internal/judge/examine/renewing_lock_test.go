@@ -202,6 +202,9 @@ func (l *renewingLock) sendsInstead(ctx context.Context, ttl time.Duration) bool
 
 // fallBack runs after a renewal has returned an error.
 func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Duration) {
+	retry := func() (answered bool) {
+		return l.run(ctx, ifOwner+"return redis.call('PEXPIRE', KEYS[1], ARGV[2])", token, ttl.Milliseconds()).Err() == nil
+	}
 	switch l.bug {
 	case "falls back to SET":
 		l.Set(ctx, l.key, token, ttl)
@@ -217,8 +220,25 @@ func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Dura
 	case "reports a failure and releases":
 		l.validUntil.Store(0)
 		l.run(ctx, ReleaseScript, token)
+	case "releases and reports a failure":
+		l.run(ctx, ReleaseScript, token)
+		l.validUntil.Store(0)
 	case "falls back to its script":
-		l.run(ctx, ifOwner+"return redis.call('PEXPIRE', KEYS[1], ARGV[2])", token, ttl.Milliseconds())
+		retry()
+	case "releases after three failures":
+		for range 2 {
+			if retry() {
+				return
+			}
+		}
+		l.run(ctx, ReleaseScript, token)
+	case "retries until its lease expires":
+		for expiry := time.UnixMilli(l.validUntil.Load()).Add(ttl / 5); time.Now().Before(expiry); {
+			if retry() {
+				return
+			}
+		}
+		l.run(ctx, ReleaseScript, token)
 	}
 }
 

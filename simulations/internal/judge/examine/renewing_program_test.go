@@ -153,6 +153,10 @@ func TestProgramMustNotFreeTheLockSilently(t *testing.T) {
 		{"OFFERS=lost", "falls back to its script", verdict.Holds},
 		{"OFFERS=lost", "reports a failure and reads the key", verdict.Holds},
 		{"OFFERS=lost", "reports a failure and releases", verdict.Holds},
+		{"", "retries until its lease expires", verdict.Holds},
+		{"OFFERS=lost", "retries until its lease expires", verdict.Holds},
+		{"OFFERS=lost", "releases and reports a failure", verdict.Broken},
+		{"", "releases after three failures", verdict.Broken},
 		{"", "releases after a failure", verdict.Broken},
 		{"OFFERS=lost", "releases after a failure", verdict.Broken},
 	} {

@@ -62,8 +62,9 @@
 //   - Lock may wait past its deadline for the reply to its last command, as long as it then gives up instead of reporting
 //     success. Exercise 8 requires Lock to return on time.
 //   - A lock without Context may let its lease expire after a fault, so it passes even if its watchdog gives up after one
-//     failed renewal. It must not release the lock then. The race renewal-gives-up checks that with a single failure, so it
-//     misses a watchdog that releases the lock only after several, or in the last fifth of the lease.
+//     failed renewal. No watchdog may release the lock before it has reported the loss. The race renewal-gives-up checks
+//     that by losing a renewal and every repetition of it, but it misses a release in the last fifth of the lease. A renewal
+//     whose arguments change, such as a PEXPIREAT, fails only once.
 //   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
@@ -93,6 +94,7 @@
 //   - The race slow-acquisition misses a watchdog that renews as soon as the acquisition returns, or up to about 100 ms later,
 //     because that renewal can still succeed. That includes a watchdog that counts its period from the send, if the period
 //     is no longer than the acquisition, which takes a third of the lease for each round trip.
+//   - The judge can miss a Lock that counts its lease from the reply only after a wait.
 //   - The judge asks a program about a loss only 50 times per lease. A watchdog that counts from the send but leaves no margin
 //     can therefore be BROKEN, because the judge learns of the loss too late.
 //   - After a lost reply, a waiter has only half a second to recognize its own key. A lock that polls less often breaks
