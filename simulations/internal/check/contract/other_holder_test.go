@@ -74,7 +74,7 @@ func TestTranscriptEndsWithTheChangeOfAnotherHoldersKey(t *testing.T) {
 func TestWaiterMustNotChangeARenewedKey(t *testing.T) {
 	const rule = "wait: the holder renews"
 	for _, c := range changesOfAKey {
-		for _, wait := range []time.Duration{briefLease, 4 * briefLease} {
+		for _, wait := range []time.Duration{briefLease, 4 * briefLease, time.Minute} {
 			broken, failure := firstBroken(t, meddlingAfter(wait, c.command, c.args), rule)
 			require.Equal(t, rule, broken, "%s after %s", c.command, wait)
 			require.Equal(t, c.got, failure.Got)

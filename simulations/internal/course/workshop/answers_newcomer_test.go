@@ -2,6 +2,7 @@ package workshop
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"redislocklab/simulations/internal/support/testlevel"
@@ -61,6 +62,10 @@ func TestWaiterLeavesARenewedKeyAlone(t *testing.T) {
 	all := []answer{{exercise: 4, name: "DEL when the timer fires", edits: []edit{deletes}}}
 	for _, exercise := range []int{5, 8} {
 		all = append(all, answer{exercise: exercise, name: "DEL after the first lease", edits: wrapLock(clearsExpired)})
+	}
+	for _, exercise := range []int{4, 5, 8} {
+		afterAMinute := wrapLock(strings.Replace(clearsExpired, "left+time.Millisecond", "time.Minute", 1))
+		all = append(all, answer{exercise: exercise, name: "DEL after a minute", edits: afterAMinute})
 	}
 	for i := range all {
 		all[i].solved, all[i].breaks, all[i].rule = true, "the rest of the contract", "may have renewed its lease"
