@@ -206,7 +206,8 @@ var nextSteps = map[cause.Cause]string{
 		"Otherwise, test the code that uses the lock with locktest.Explore, which needs no such key."),
 	cause.UnknownKey: i18n.Mark("Use the key lock:{NAME}, with the braces. Or add a function Subject like the one in " +
 		"simulations/peers/adapters/acquire/subject.go, and add the field Key: a function that returns the key for a name."),
-	cause.MissingFeature: i18n.Mark("To run the races on a real server, use make judge with its address, such as REDIS_URL=redis://localhost:6379"),
+	cause.MissingFeature: i18n.Mark("To run the races on a real server, use make judge with an empty database, " +
+		"such as REDIS_URL=redis://localhost:6379/9"),
 	cause.ProgramRefused: i18n.Mark("Compare the program with the protocol and the adapters in simulations/docs/judge-your-lock.md, and judge it again. " +
 		"If a call got no answer, the lock itself may be stuck, so also check what that call waits for."),
 	cause.EndedElsewhere: i18n.Mark("Look for the cause in the libraries that the lock uses. " +
