@@ -1,6 +1,7 @@
 package world
 
 import (
+	"os"
 	"testing"
 
 	"github.com/redis/go-redis/v9"
@@ -17,4 +18,18 @@ func TestTokensAreLabelledWithTheirOwner(t *testing.T) {
 		require.Equal(t, "lock:{order}:A's", w.labelToken("lock:{order}:"+text))
 		require.Equal(t, "lock:{order}", w.labelToken("lock:{order}"))
 	}
+}
+
+// Saved schedules depend on these sort keys, so a new comment in one of the lab's scripts must not change them.
+func TestOnlyTheLabsScriptsHaveAFixedPlace(t *testing.T) {
+	sortKey := func(args ...any) string { return labels{}.SortKey(redis.NewCmd(t.Context(), args...)) }
+	text, err := os.ReadFile("../../../../stage4_blocking/unlock.lua")
+	require.NoError(t, err)
+	require.Equal(t, "b228", sortKey("evalsha", redis.NewScript(string(text)).Hash(), 0))
+
+	const usersScript = "return 1"
+	hash := redis.NewScript(usersScript).Hash()
+	require.Equal(t, hash, sortKey("evalsha", hash, 0))
+	require.Equal(t, usersScript, sortKey("eval", usersScript, 0))
+	require.Equal(t, "lock:{order}", sortKey("get", "lock:{order}"))
 }
