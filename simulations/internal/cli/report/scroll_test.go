@@ -112,6 +112,28 @@ func TestButtonsStayBelowThePointer(t *testing.T) {
 	})
 }
 
+// When a step makes the run taller, controls that were just above the bottom of the screen begin to stick to it.
+func TestNextStaysBelowThePointerNearTheBottomOfTheScreen(t *testing.T) {
+	c, file, _ := startLab(t)
+	onBothScreens(t, c, func() {
+		for _, gap := range []int{30, 45, 60} {
+			c.open(file, "race=handoff&lock=stage4_blocking&step=7")
+			c.settle()
+			run[any](c, `currentView().shown[0].element.querySelector('details').open = true`)
+			run[any](c, `scrollTo(0, document.body.scrollHeight)`)
+			const gapBelowControls = `(innerHeight - byID('controls').getBoundingClientRect().bottom)`
+			run[any](c, `scrollBy(0, %d - %s)`, gap, gapBelowControls)
+			c.settle()
+			require.InDelta(t, gap, run[float64](c, gapBelowControls), 1)
+			click := c.pointAt("[data-target=next]")
+			for range 3 {
+				click()
+			}
+			require.Equal(t, 10, run[int](c, `currentView().current`), "%d px above the bottom", gap)
+		}
+	})
+}
+
 func TestEveryRunOpensAtItsHeadingOrItsStep(t *testing.T) {
 	c, file, _ := startLab(t)
 	onBothScreens(t, c, func() {
