@@ -105,3 +105,33 @@ func TestAHoldersOwnCommandIsNotTakenForARelease(t *testing.T) {
 		})
 	}
 }
+
+// crashedOwner lets A acquire a key that expires after keyLasts, and crash at once.
+func crashedOwner(keyLasts time.Duration) *oracle.Oracle {
+	redis, a := &leasedKey{}, &oracle.Holder{Name: "A", TTL: lease}
+	o := oracle.New("lock", time.Now(), 100*time.Millisecond, []oracle.Redis{redis}, nil)
+	o.Driver = idle{}
+	o.Watch(a)
+	redis.set("A's")
+	redis.held.Ends = time.Now().Add(keyLasts)
+	o.Executed(a, trace.Event{Kind: trace.Carried})
+	a.Dead = true
+	return o
+}
+
+// A race must not wait for a lease that is about to expire. It would then find the lock free before the waiter has had time to
+// acquire it, and blame a correct lock.
+func TestOnlyALeaseThatLastsTooLongIsAnOrphan(t *testing.T) {
+	for keyLasts, isOrphan := range map[time.Duration]bool{lease: false, lease + oracle.Promptly/2: false, 2 * lease: true} {
+		synctest.Test(t, func(t *testing.T) {
+			o := crashedOwner(keyLasts)
+			time.Sleep(lease - time.Millisecond)
+			require.Equal(t, isOrphan, o.OrphanIsAlmostDue(), "a lease of %s", keyLasts)
+			if keyLasts > lease {
+				time.Sleep(2 * time.Millisecond)
+			}
+			require.Nil(t, o.MustOwn())
+			require.Equal(t, isOrphan, o.Broken() != nil, "a lease of %s", keyLasts)
+		})
+	}
+}
