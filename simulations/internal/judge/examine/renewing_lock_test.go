@@ -10,6 +10,7 @@ import (
 	"math"
 	"os"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -35,6 +36,7 @@ type renewingLock struct {
 	stop            chan struct{}
 	validUntil      atomic.Int64 // in Unix milliseconds
 	renewalFailed   atomic.Bool
+	givingUp        sync.Mutex // delays the answer to "lost"
 }
 
 // runRenewingProgram reads a constant lease from LEASE and a timeout without retries from READ_TIMEOUT, if they are set.
@@ -75,7 +77,9 @@ func runRenewingProgram(bug string) {
 			lease := cmp.Or(durationFrom("LEASE"), ttl*time.Millisecond)
 			result, err = l.wait(ctx, max(lease, durationFrom("MIN_LEASE")), limit*time.Millisecond)
 		case "lost":
+			l.givingUp.Lock()
 			result = time.Now().UnixMilli() > l.validUntil.Load()
+			l.givingUp.Unlock()
 			if bug == "waits for the reply" {
 				result = l.renewalFailed.Load()
 			}
@@ -218,6 +222,11 @@ func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Dura
 		l.validUntil.Store(0)
 		l.Get(ctx, l.key)
 	case "reports a failure and releases":
+		l.validUntil.Store(0)
+		l.run(ctx, ReleaseScript, token)
+	case "reports and releases under a mutex":
+		l.givingUp.Lock()
+		defer l.givingUp.Unlock()
 		l.validUntil.Store(0)
 		l.run(ctx, ReleaseScript, token)
 	case "releases and reports a failure":

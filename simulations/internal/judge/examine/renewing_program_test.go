@@ -153,6 +153,7 @@ func TestProgramMustNotFreeTheLockSilently(t *testing.T) {
 		{"OFFERS=lost", "falls back to its script", verdict.Holds},
 		{"OFFERS=lost", "reports a failure and reads the key", verdict.Holds},
 		{"OFFERS=lost", "reports a failure and releases", verdict.Holds},
+		{"OFFERS=lost", "reports and releases under a mutex", verdict.Holds},
 		{"", "retries until its lease expires", verdict.Holds},
 		{"OFFERS=lost", "retries until its lease expires", verdict.Holds},
 		{"OFFERS=lost", "releases and reports a failure", verdict.Broken},

@@ -22,9 +22,11 @@ type retryPolicy struct {
 	pause     time.Duration // after a failed renewal; 0: until the next period
 	tries     int           // 0: until the lease expires
 	oneScript bool          // the renewal and the release differ only in their last argument
+	tellsLate bool          // only the timer reports the loss
 }
 
 // retryingLock renews its lease every fifth of the TTL. When it gives up, it reports the loss and then releases the lock.
+// A timer also reports the loss if no renewal has succeeded for seven tenths of the TTL.
 type retryingLock struct {
 	retryPolicy
 	client     redis.UniversalClient
@@ -45,6 +47,8 @@ func (l *retryingLock) TryLock(ctx context.Context, ttl time.Duration) (bool, er
 }
 
 func (l *retryingLock) watch(held context.Context, tell func(), token string, ttl time.Duration, renewed time.Time) {
+	timer := time.AfterFunc(ttl*7/10, tell)
+	defer timer.Stop()
 	for failures := 0; (l.tries == 0 || failures < l.tries) && time.Since(renewed) < ttl; {
 		pause := ttl / 5
 		if failures > 0 && l.pause > 0 {
@@ -57,12 +61,16 @@ func (l *retryingLock) watch(held context.Context, tell func(), token string, tt
 		}
 		if sent := time.Now(); l.setTTL(token, ttl) == nil {
 			failures, renewed = 0, sent
+			timer.Reset(ttl*7/10 - time.Since(sent))
 		} else {
 			failures++
 		}
 	}
-	tell()
+	if !l.tellsLate {
+		tell()
+	}
 	_ = l.setTTL(token, 0)
+	<-held.Done()
 }
 
 // setTTL renews the lease, or releases the lock if ttl is 0.
@@ -89,8 +97,9 @@ func TestWatchdogMustNotReleaseSilentlyAfterSeveralFailures(t *testing.T) {
 		"one try per period":            {tries: 3},
 		"one script":                    {pause: time.Millisecond, tries: 3, oneScript: true},
 		"one script and try per period": {tries: 2, oneScript: true},
-		"until the lease expires":       {pause: time.Millisecond},
-		"periods until it expires":      {},
+		"a timer that tells soon after": {tries: 3, tellsLate: true},
+		"retries all through the race":  {pause: time.Millisecond},
+		"one retry in every period":     {},
 	} {
 		for _, tells := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s, tells: %t", name, tells), func(t *testing.T) {
@@ -102,7 +111,7 @@ func TestWatchdogMustNotReleaseSilentlyAfterSeveralFailures(t *testing.T) {
 					return l
 				}}, toy.Offers{Tells: tells})
 				want := verdict.Holds
-				if policy.tries > 0 && !tells {
+				if policy.tries > 0 && (!tells || policy.tellsLate) {
 					want = verdict.Broken
 				}
 				c := concludeWithoutRules(s)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"redislocklab/simulations/internal/simulator/stacktrace"
@@ -24,6 +25,7 @@ type holder struct {
 	watchLoss    func(ttl time.Duration) // called after an acquisition; nil: the program does not report a loss
 	releaseHeld  context.CancelFunc      // ends held
 	held         context.Context         // see notifier
+	lossChecks   atomic.Int64            // see notifier
 }
 
 // create makes the program create the lock.
@@ -176,3 +178,6 @@ type notifier struct{ h *holder }
 
 // Context ends when the program reports that the lock is lost, or when it is released.
 func (n notifier) Context() context.Context { return n.h.held }
+
+// LossChecks returns how often the program has answered that the lock is not lost. Package world waits for such an answer.
+func (n notifier) LossChecks() int64 { return n.h.lossChecks.Load() }

@@ -64,7 +64,8 @@
 //   - A lock without Context may let its lease expire after a fault, so it passes even if its watchdog gives up after one
 //     failed renewal. No watchdog may release the lock before it has reported the loss. The race renewal-gives-up checks
 //     that by losing a renewal and every repetition of it, but it misses a release in the last fifth of the lease. A renewal
-//     whose arguments change, such as a PEXPIREAT, fails only once.
+//     whose arguments change, such as a PEXPIREAT, fails only once. In real time, the rival can come more than a tenth of the
+//     lease after the release, so the race can also miss a lock whose timer reports the loss in between.
 //   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
