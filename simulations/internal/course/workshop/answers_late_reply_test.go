@@ -27,7 +27,8 @@ func TestLeaseMustCountFromTheSend(t *testing.T) {
 	}
 	for i := range all {
 		all[i].breaks, all[i].rule = "the rest of the contract", "and not from its reply"
-		all[i].story, all[i].transcript = "Context when the key has expired: expected it to be cancelled", "late reply: Redis ran it"
+		all[i].story = "Context when the key has expired: expected it to be cancelled"
+		all[i].transcript = "late reply: Redis ran it"
 	}
 	inTryLock := countsFromReply("in TryLock too", "true || attempt == nil")
 	inTryLock.breaks, inTryLock.advice = "partition", "not when the reply arrived"
