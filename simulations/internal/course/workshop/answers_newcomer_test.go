@@ -64,7 +64,8 @@ func TestWaiterLeavesARenewedKeyAlone(t *testing.T) {
 		all = append(all, answer{exercise: exercise, name: "DEL after the first lease", edits: wrapLock(clearsExpired)})
 	}
 	for _, exercise := range []int{4, 5, 8} {
-		afterAMinute := wrapLock(strings.Replace(clearsExpired, "left+time.Millisecond", "time.Minute", 1))
+		// The extra millisecond keeps the timer from firing together with a poll, which could then overwrite the key.
+		afterAMinute := wrapLock(strings.Replace(clearsExpired, "left+time.Millisecond", "time.Minute+time.Millisecond", 1))
 		all = append(all, answer{exercise: exercise, name: "DEL after a minute", edits: afterAMinute})
 	}
 	for i := range all {
