@@ -31,12 +31,12 @@
 // reply is lost. Exercises 9 to 13 lose any one reply while the next buyer arrives. It is safe to return the error, to repeat
 // a command that checks the owner token, or to clean up with the release script. A waiter may not change a newcomer's key either.
 //
-// Exercises 4, 5 and 8 also watch a waiter for a minute while the holder renews its lease, so they miss a waiter that evicts
-// the holder only later.
-//
 // # What is not checked
 //
 // Exercises 2 and 7 accept an owner token made from the clock's nanoseconds.
+//
+// Exercises 4, 5 and 8 watch a waiter for a minute while the holder renews its lease, so they miss a waiter that evicts the
+// holder only later.
 //
 // Exercises 4 and 5 require less than their stages, and have shorter answers: a waiter need not recover from a lost reply.
 // Polling solves step 1 of exercise 4, and passes exercise 5. Step 2 of exercise 4 allows 12 commands in a wait of 9 seconds, not

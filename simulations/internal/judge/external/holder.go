@@ -25,7 +25,7 @@ type holder struct {
 	watchLoss    func(ttl time.Duration) // called after an acquisition; nil: the program does not report a loss
 	releaseHeld  context.CancelFunc      // ends held
 	held         context.Context         // see notifier
-	lossChecks   atomic.Int64            // see notifier
+	notLost      atomic.Int64            // counts the answers "false" to "lost"
 }
 
 // create makes the program create the lock.
@@ -180,4 +180,4 @@ type notifier struct{ h *holder }
 func (n notifier) Context() context.Context { return n.h.held }
 
 // LossChecks returns how often the program has answered that the lock is not lost. Package world waits for such an answer.
-func (n notifier) LossChecks() int64 { return n.h.lossChecks.Load() }
+func (n notifier) LossChecks() int64 { return n.h.notLost.Load() }
