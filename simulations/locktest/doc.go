@@ -66,6 +66,15 @@
 // With MaxPause, a pause can also last for exactly the maximum, which counts as
 // a preemption.
 //
+// After a crash, a process can also start when the dead holder's lease has
+// expired, as a retry would. That uses up an expiry, but it is not a pause, so
+// MaxPause doesn't limit it. A lease is a TTL that the dead process has set, with
+// at most 15 minutes left, on a key that your code deletes in a run without a
+// fault. Other keys may be records of finished work, so no process waits for
+// them to expire. A process that has already begun, for example with a sleep,
+// can't start later. If the holder sleeps for longer than MaxPause before it
+// crashes, all the others have begun by then.
+//
 // A paused process can also resume whenever another process wakes up, for up to
 // 200 wake-ups. Polling is an exception. A process is polling if it repeats a
 // command, gets the same reply and changes nothing in Redis. Explore tries

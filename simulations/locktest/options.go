@@ -37,7 +37,8 @@ func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.De
 // for a ten-second lease to expire during a pause. For the sake of code that
 // reads the clock, Explore also tries a pause of exactly d, which uses up an
 // expiry and a preemption. Without MaxPause, a pause either is shorter than a
-// second or outlasts a TTL or a deadline.
+// second or outlasts a TTL or a deadline. MaxPause doesn't limit how late a
+// process starts after a [Crash].
 func MaxPause(d time.Duration) Option {
 	return Option{func(s *settings) { s.MaxPause, s.WholePause = d, true }}
 }
@@ -50,6 +51,11 @@ const (
 	// or Call has taken effect. The process's deferred calls take no steps.
 	// Assertions must allow for its unfinished work, and can use OnCrash to
 	// learn which process crashed.
+	//
+	// Explore also lets another process start when the dead holder's lease has
+	// expired, if that takes at most 15 minutes. A process that has already
+	// begun, for example with a sleep, can't start later. See "Which runs are
+	// tried" in the package documentation.
 	Crash = Fault(faults.KindCrash)
 	// LostRequest makes a command fail without Redis executing it.
 	LostRequest = Fault(faults.KindLostRequest)

@@ -32,7 +32,8 @@
 // when another process wakes up, or at its longest length (pause.go, long_pause.go). A process that polls wakes up
 // again and again, so only its first polls and its last one offer choices (polling.go, poll_filter.go). A rare choice,
 // such as the expiry of a key that the test has set up, is offered only after a run has shown that it can matter: here,
-// that a process uses the key (facts.go).
+// that a process uses the key (facts.go). A process starts later than Bounds.MaxPause allows only if it succeeds a
+// crashed holder (successor.go).
 //
 // # What can go wrong
 //

@@ -96,6 +96,9 @@ const UnlockWithEndedContext = "Unlock with a context that has ended"
 // command after its deadline.
 const ContextCheck = "the check of its context"
 
+// LateStart is the Call of a Stopped event if the process has not begun, and starts after a crashed holder's lease.
+const LateStart = "its start"
+
 // These texts replace an error in Event.Error and Reply.Text. They are English in every language of the output.
 const (
 	GaveUp  = "gave up"  // the context has ended

@@ -47,6 +47,9 @@ func action(e trace.Event) string {
 		if e.Call == trace.ContextCheck {
 			return i18n.Sprintf("paused for %s after checking its context", trace.Seconds(e.Lasts))
 		}
+		if e.Call == trace.LateStart {
+			return i18n.Sprintf("starts %s later", trace.Seconds(e.Lasts))
+		}
 		if e.Lasts > 0 {
 			return i18n.Sprintf("paused for %s", trace.Seconds(e.Lasts))
 		}

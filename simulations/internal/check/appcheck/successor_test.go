@@ -1,0 +1,95 @@
+package appcheck
+
+import (
+	"context"
+	"crypto/rand"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/model/faults"
+	"redislocklab/simulations/internal/support/testlevel"
+)
+
+func crashesWithin(maxPause time.Duration) Bounds {
+	b := within(1, faults.KindCrash)
+	b.MaxPause = maxPause
+	return b
+}
+
+func holdsBriefly(ctx context.Context, client *redis.Client) {
+	if client.SetNX(ctx, "lock", 1, ttl).Val() {
+		client.Del(ctx, "lock")
+	}
+}
+
+func TestSuccessorAddsRunsOnlyWithCrashAndMaxPause(t *testing.T) {
+	lostReply := crashesWithin(time.Second)
+	lostReply.Kinds = faults.KindLostReply
+	for name, c := range map[string]struct {
+		bounds Bounds
+		runs   int
+	}{
+		"no fault":      {pausesUpTo(time.Second), 8},
+		"another fault": {lostReply, 28},
+		"no MaxPause":   {crashesWithin(NoMaxPause), 30},
+		"both":          {crashesWithin(time.Second), 60 + 8}, // either holder can crash at four points
+	} {
+		require.Equal(t, c.runs, explore(t, lastTicket(2, withStage3(sell)), c.bounds).Runs, name)
+	}
+}
+
+// A process that has begun would have to be paused for the whole lease.
+func TestSuccessorPausesNoOtherProcess(t *testing.T) {
+	testlevel.Long(t)
+	for name, start := range map[string]func(step func()){
+		"a step":                    func(step func()) { step() },
+		"a step after a sleep":      func(step func()) { time.Sleep(time.Millisecond); step() },
+		"a goroutine that it began": func(step func()) { time.AfterFunc(500*time.Millisecond, step) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			result := explore(t, func(run *Run) {
+				processes(holdsBriefly, holdsBriefly, func(ctx context.Context, _ *redis.Client) {
+					Step(ctx, "begin")
+					start(func() {
+						began := time.Now()
+						if Step(ctx, "write"); time.Since(began) > time.Second {
+							run.Fail("paused for too long")
+						}
+					})
+				})(run)
+			}, crashesWithin(time.Second))
+			require.Empty(t, result.Failure, timeline(result))
+			require.True(t, result.Expired)
+		})
+	}
+}
+
+// The successor is already waiting when the holder crashes.
+func TestSuccessorOfAHolderThatSleeps(t *testing.T) {
+	for work, found := range map[time.Duration]bool{100 * time.Millisecond: true, 2 * time.Second: false} {
+		result := explore(t, lastTicket(2, withStage3(func(ctx context.Context, client *redis.Client, db *database) {
+			if client.Exists(ctx, "sold").Val() == 0 {
+				time.Sleep(work)
+				db.write(ctx, 0)
+				client.Set(ctx, "sold", 1, 0)
+			}
+		})), crashesWithin(time.Second))
+		require.Equal(t, found, result.Failure != "", work)
+		if found {
+			require.Equal(t, []Pause{{Process: "B", Length: ttl + time.Millisecond, AtStart: true, OfSuccessor: true}}, result.Pauses)
+		}
+	}
+}
+
+func TestKeysWithRandomNamesDoNotRestartTheSearchForever(t *testing.T) {
+	bounds := crashesWithin(time.Second)
+	bounds.MaxSteps = 2000
+	require.Empty(t, explore(t, processes(holdsBriefly, func(ctx context.Context, client *redis.Client) {
+		key := rand.Text()
+		client.Set(ctx, key, 1, ttl)
+		client.Del(ctx, key)
+	}), bounds).Failure)
+}
