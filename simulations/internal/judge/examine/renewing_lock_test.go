@@ -42,7 +42,8 @@ type renewingLock struct {
 // runRenewingProgram reads a constant lease from LEASE and a timeout without retries from READ_TIMEOUT, if they are set.
 // INTERVAL fixes the time between renewals. A TTL under MIN_LEASE is raised, and one under REFUSE_UNDER is refused.
 // With LOADS_SCRIPT, the first renewal loads its script, as in redis-py. ADVISED_MARGIN lowers the margin from a fifth
-// of the lease, which would cover a slow reply, to a tenth. LOST_TAKES delays the answer to "lost".
+// of the lease, which would cover a slow reply, to a tenth. LOST_TAKES delays the answer to "lost", and RETRY_DELAY
+// the repetitions of a failed renewal.
 func runRenewingProgram(bug string) {
 	options, err := redis.ParseURL(os.Getenv("REDIS_URL"))
 	if err != nil {
@@ -234,13 +235,16 @@ func (l *renewingLock) fallBack(ctx context.Context, token string, ttl time.Dura
 		l.validUntil.Store(0)
 	case "falls back to its script":
 		retry()
-	case "releases after three failures":
+	case "gives up after three failures", "releases after three failures":
 		for range 2 {
+			time.Sleep(durationFrom("RETRY_DELAY"))
 			if retry() {
 				return
 			}
 		}
-		l.run(ctx, ReleaseScript, token)
+		if l.bug == "releases after three failures" {
+			l.run(ctx, ReleaseScript, token)
+		}
 	case "retries until its lease expires":
 		for expiry := time.UnixMilli(l.validUntil.Load()).Add(ttl / 5); time.Now().Before(expiry); {
 			if retry() {

@@ -157,6 +157,8 @@ func TestProgramMustNotFreeTheLockSilently(t *testing.T) {
 		{"", "retries until its lease expires", verdict.Holds},
 		{"OFFERS=lost", "retries until its lease expires", verdict.Holds},
 		{"OFFERS=lost", "releases and reports a failure", verdict.Broken},
+		{"RETRY_DELAY=500ms", "gives up after three failures", verdict.Holds},
+		{"RETRY_DELAY=500ms", "releases after three failures", verdict.Broken}, // that outlasts a lease of 1s
 		{"", "releases after three failures", verdict.Broken},
 		{"", "releases after a failure", verdict.Broken},
 		{"OFFERS=lost", "releases after a failure", verdict.Broken},
