@@ -66,6 +66,11 @@
 //     that by losing a renewal and every repetition of it, but it misses a release in the last fifth of the lease. A renewal
 //     whose arguments change, such as a PEXPIREAT, fails only once. In real time, the rival can come more than a tenth of the
 //     lease after the release, so the race can also miss a lock whose timer reports the loss in between.
+//   - That race uses a TTL of 10 s, also for a program. If the watchdog renews after a third of it, the race therefore
+//     misses a release after retries that take more than about 4.5 s in all.
+//   - The judge sees a report of a loss only through Context or "lost". If a lock in Go has no Context, but another method
+//     that returns a channel or a context, such as Done, its release in that race is not judged. With a flag or a callback,
+//     the lock is BROKEN until its adapter passes the report on.
 //   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.

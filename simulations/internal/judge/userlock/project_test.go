@@ -194,6 +194,37 @@ func TestPackageAdapter(t *testing.T) {
 	require.Equal(t, verdict.Holds, c.Verdict, c.Compiler+c.Reason)
 }
 
+// The answer to exercise 5 reports its loss in time, which the judge sees only through the adapter's last method.
+func TestPackageAdapterPassesALossOnOnceItsMethodIsUncommented(t *testing.T) {
+	testlevel.Long(t)
+	const mutex = `package lock
+
+import (
+	"context"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+)
+
+type Mutex struct{ l *Lock }
+
+func NewMutex(client redis.UniversalClient, name string) *Mutex { return &Mutex{New(client, name)} }
+func (m *Mutex) Acquire(ctx context.Context, ttl time.Duration) (bool, error) { return m.l.TryLock(ctx, ttl) }
+func (m *Mutex) Release(ctx context.Context) error { return m.l.Unlock(ctx) }
+func (m *Mutex) WorkContext() context.Context { return m.l.Context() }
+`
+	for method, want := range map[string]verdict.Verdict{"// func (h": verdict.Broken, "func (h": verdict.Holds} {
+		dir := shopProject(t, map[string]string{
+			"lock/mutex.go":                  mutex,
+			"lock/lock.go":                   labFile(t, "stage5_renewal/exercise/lock.go.answer", "package exercise", "package lock"),
+			"lock/input.go":                  labFile(t, "stage5_renewal/exercise/input.go", "package exercise", "package lock"),
+			"lock/testdata/judge/adapter.go": labFile(t, gobuild.PackageAdapter, "// func (h", method),
+		})
+		c := conclude(t, Lock{Folder: "lock/testdata/judge", Dir: dir, Race: "partition"})
+		require.Equal(t, want, c.Last().Verdict, c.Compiler+c.Reason)
+	}
+}
+
 // The explorer and a rule both call Unlock without an acquisition.
 func TestPackageAdapterWithoutNilCheck(t *testing.T) {
 	testlevel.Long(t)
