@@ -16,13 +16,14 @@ import (
 // meddler is stage 3 with a Lock that polls. It calls meddle after every attempt that fails.
 type meddler struct {
 	stage3
+	pause  time.Duration
 	meddle func(ctx context.Context, waited time.Duration)
 }
 
 type stage3 = *lua.Lock
 
 func (l meddler) Lock(ctx context.Context, ttl time.Duration) error {
-	for start := time.Now(); ; time.Sleep(20 * time.Millisecond) {
+	for start := time.Now(); ; time.Sleep(l.pause) {
 		if taken, err := l.TryLock(ctx, ttl); taken || err != nil {
 			return err
 		}
@@ -46,13 +47,28 @@ var changesOfAKey = []struct {
 func meddlingAfter(wait time.Duration, command string, args []any) locks.Subject {
 	return locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
 		sent := false
-		return meddler{lua.New(client, name), func(ctx context.Context, waited time.Duration) {
+		return meddler{lua.New(client, name), 20 * time.Millisecond, func(ctx context.Context, waited time.Duration) {
 			if waited >= wait && !sent {
 				sent = true
 				client.Do(ctx, append([]any{command, "lock:{" + name + "}"}, args...)...)
 			}
 		}}
 	}}
+}
+
+// Without a delay, these rules would let the waiter below make tens of thousands of attempts.
+func TestLongWaitsSlowAFastPollerDown(t *testing.T) {
+	for rule, most := range map[string]int{
+		"wait: the holder renews": 6000, "wait: a newcomer is faster": 1000, "recovery after a lost reply": 2000,
+	} {
+		attempts := 0
+		broken, failure := firstBroken(t, locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
+			return meddler{lua.New(client, name), time.Millisecond, func(context.Context, time.Duration) { attempts++ }}
+		}}, rule)
+		require.Empty(t, broken, failure.Transcript)
+		require.Positive(t, attempts, rule)
+		require.Less(t, attempts, most, rule)
+	}
 }
 
 func lastLine(text string) string {

@@ -17,7 +17,7 @@ import (
 func TestRenewalDoesNotHideAChangeThroughAnotherClient(t *testing.T) {
 	const rule = "wait: the holder renews"
 	subject := locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
-		return meddler{lua.New(client, name), func(ctx context.Context, _ time.Duration) {
+		return meddler{lua.New(client, name), 20 * time.Millisecond, func(ctx context.Context, _ time.Duration) {
 			options := client.(*redis.Client).Options()
 			own := redis.NewClient(&redis.Options{Addr: options.Addr, Dialer: options.Dialer})
 			defer own.Close()

@@ -64,6 +64,18 @@ func TestOnlyTheOpenStepsPromiseKeepsItOpen(t *testing.T) {
 	}
 }
 
+// A later check can still find a mistake in the last step's work.
+func TestAFailureDoesNotCallTheLastStepDone(t *testing.T) {
+	for _, e := range workshop.Exercises()[3:5] {
+		var all []findings.Finding
+		for _, step := range e.Steps {
+			all = append(all, findings.Finding{Step: step.LastCheck, Verdict: verdict.Holds})
+		}
+		all = append(all, findings.Finding{Step: "the rest of the contract", Verdict: verdict.Broken})
+		require.Empty(t, stepProgress(e, findings.Judged{Findings: all}), "exercise %d", e.Number)
+	}
+}
+
 func TestAMissingMethodIsNamedOnce(t *testing.T) {
 	e, unjudged := workshop.Exercises()[3], findings.Judged{Reason: "why"}
 	lacking := findings.Judged{Reason: "REASON", Advice: "ADVICE", Cause: cause.MissingMethod}
