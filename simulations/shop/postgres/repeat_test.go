@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"testing"
 
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -70,6 +71,23 @@ func TestRepeatedPaymentIsComparedWithItsOrder(t *testing.T) {
 		pgtest.Await(t, db, 1, pgtest.Blocked, "checkout")
 		require.NoError(t, first.Commit())
 		require.Equal(t, repeat.accepted, <-accepted, id)
+	}
+}
+
+// Without its unique key, a table would store a repeated order again, and the retry would debit twice.
+func TestPrintedInsertsRefuseATableWithoutTheirUniqueKey(t *testing.T) {
+	const noMatchingConstraint = "42P10"
+	pg := pgtest.Start(t)
+	for _, key := range []string{"", ", PRIMARY KEY (row_id)", ", UNIQUE (row_id, id)"} {
+		db := pg.NewSchema(t).Open(t, "checkout")
+		pgtest.Exec(t, db, "CREATE TABLE orders (row_id serial, wallet_id bigint, id text, amount int"+key+")")
+		for statement, args := range map[string][]any{addOrder: {walletID, "41"}, addOrderWithAmount: {walletID, "41", price}} {
+			_, err := db.Exec(statement, args...)
+			var refusal *pgconn.PgError
+			require.ErrorAs(t, err, &refusal, statement)
+			require.Equal(t, noMatchingConstraint, refusal.Code)
+		}
+		require.Empty(t, pgtest.Column[string](t, db, "SELECT id FROM orders"))
 	}
 }
 

@@ -34,7 +34,10 @@ const (
 	createWallets = createNonnegative + `; CREATE TABLE wallets (id bigint PRIMARY KEY, balance int NOT NULL)`
 	createOrders  = `CREATE TABLE orders (wallet_id bigint NOT NULL, id text PRIMARY KEY)`
 
-	addOrder    = `INSERT INTO orders (wallet_id, id) VALUES ($1, $2) ON CONFLICT DO NOTHING`
+	// The statement names its unique key, so that PostgreSQL refuses it on a table without that key.
+	addOrder = `INSERT INTO orders (wallet_id, id) VALUES ($1, $2)
+ON CONFLICT (id) DO NOTHING`
+
 	removeOrder = `DELETE FROM orders WHERE wallet_id = $1 AND id = $2`
 	debit       = `UPDATE wallets SET balance = balance - CAST($2 AS nonnegative)
 WHERE id = $1 AND balance >= $2`
