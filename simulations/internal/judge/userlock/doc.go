@@ -74,7 +74,7 @@
 //   - After a failed Unlock, a lock object may refuse to acquire the lock until Unlock has been repeated. The judge accepts
 //     that, although a caller that uses defer won't repeat it.
 //   - A watchdog that never renews looks like no watchdog, so its lock can pass. The advice says that no renewal was seen.
-//     That includes a watchdog that stops with Lock's context, which the judge cancels once Lock has returned.
+//     With LOCK=, that includes a watchdog that stops with Lock's context, which the judge cancels once Lock has returned.
 //   - A goroutine that each acquisition leaves behind can pass if its later commands don't name the lock. The result then
 //     lists rules that seem unrelated, and SHOW=all RULES=all shows where the goroutine was started.
 //   - A heartbeat counts as a watchdog if it has the owner token, extends a key that contains the lock's key, or has the
