@@ -18,6 +18,8 @@ function showShopTable(shown) {
   const shopping = shown.some(run => run.handler);
   document.body.classList.toggle('shopping', shopping);
   byID('shop-legend').hidden = !shopping;
+  // Without its mark in the picture, this entry would seem to explain the outcome above it.
+  document.querySelector('#legend .cross').hidden = shopping && !shown.some(run => run.svg.querySelector('.x'));
   for (const link of document.querySelectorAll('#shop a')) {
     link.ariaCurrent = shown.some(run => link.hash === `#${run.element.id}`) ? 'true' : null;
   }
