@@ -153,6 +153,7 @@ func TestCrashTestDoesNotWaitForTheNextPeriod(t *testing.T) {
 				if client.SetNX(ctx, "job", 1, time.Minute).Val() {
 					Step(ctx, "run the job")
 					jobs++
+					Step(ctx, "report the result")
 				}
 			})
 		}
@@ -197,4 +198,29 @@ func TestCrashTestDoesNotWaitForARecordToExpire(t *testing.T) {
 			}, MaxPause(time.Second), Faults(1, c.faults), Preemptions(1))
 		})
 	}
+}
+
+// Only a pause makes the audit time out, so the key is deleted in no ordinary run.
+func TestCrashTestDoesNotWaitForARecordThatATimeoutDeletes(t *testing.T) {
+	Explore(t, func(run *Run) {
+		charges := 0
+		for range 2 {
+			run.Process(func(ctx context.Context, client *redis.Client) {
+				if !client.SetNX(ctx, "request:1", 1, 10*time.Minute).Val() {
+					return
+				}
+				limited, cancel := context.WithTimeout(ctx, 500*time.Millisecond)
+				defer cancel()
+				if client.Incr(limited, "audit").Err() != nil {
+					client.Del(ctx, "request:1")
+					return
+				}
+				Step(ctx, "charge")
+				charges++
+				Step(ctx, "respond")
+			})
+		}
+		run.Wait()
+		require.LessOrEqual(run, charges, 1)
+	}, crashTest...)
 }

@@ -68,12 +68,16 @@
 //
 // After a crash, a process can also start when the dead holder's lease has
 // expired, as a retry would. That uses up an expiry, but it is not a pause, so
-// MaxPause doesn't limit it. A lease is a TTL that the dead process has set, with
-// at most 15 minutes left, on a key that your code deletes in a run without a
-// fault. Other keys may be records of finished work, so no process waits for
-// them to expire. A process that has already begun, for example with a sleep,
-// can't start later. If the holder sleeps for longer than MaxPause before it
-// crashes, all the others have begun by then.
+// MaxPause doesn't limit it. A lease is a TTL that the dead process has set,
+// with at most 15 minutes left, on a key that your code releases. Explore learns
+// these keys from the first run that deletes any without a fault or a pause.
+// Other keys may be records of finished work, so no process waits for them,
+// although those with a shorter TTL expire in the meantime.
+//
+// A process that has already begun, for example with a sleep, can't start
+// later. If the holder sleeps before it crashes, the others have begun by then
+// unless they were paused, which takes two preemptions and can't outlast
+// MaxPause. In that case, let one of them sleep for longer than the lease.
 //
 // A paused process can also resume whenever another process wakes up, for up to
 // 200 wake-ups. Polling is an exception. A process is polling if it repeats a

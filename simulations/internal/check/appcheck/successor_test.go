@@ -67,6 +67,29 @@ func TestSuccessorPausesNoOtherProcess(t *testing.T) {
 	}
 }
 
+func TestWhichLateStartIsASuccessors(t *testing.T) {
+	leavesGoroutine := func(ctx context.Context, _ *redis.Client) {
+		Step(ctx, "begin")
+		time.AfterFunc(time.Second, func() { Step(ctx, "write") })
+	}
+	keepsKey := func(ctx context.Context, client *redis.Client) { client.Set(ctx, "record", 1, ttl) }
+	for name, c := range map[string]struct {
+		first, second function
+		schedule      string
+		want          bool
+	}{
+		"after the holder's crash":     {holdsBriefly, takesSteps(2), "AkBBtC", true},
+		"while a process is under way": {holdsBriefly, takesSteps(2), "AkBtC", false},
+		"after another's crash":        {keepsKey, takesSteps(2), "ABctC", false},
+		"a replay of a paused write":   {holdsBriefly, leavesGoroutine, "AkBtC", true},
+	} {
+		result, err := Replay(t, processes(c.first, c.second, takesSteps(1)), crashesWithin(time.Second), c.schedule)
+		require.NoError(t, err, name)
+		want := Pause{Process: "C", Length: ttl + time.Millisecond, AtStart: true, OfSuccessor: c.want}
+		require.Contains(t, result.Pauses, want, name)
+	}
+}
+
 // The successor is already waiting when the holder crashes.
 func TestSuccessorOfAHolderThatSleeps(t *testing.T) {
 	for work, found := range map[time.Duration]bool{100 * time.Millisecond: true, 2 * time.Second: false} {
@@ -79,7 +102,8 @@ func TestSuccessorOfAHolderThatSleeps(t *testing.T) {
 		})), crashesWithin(time.Second))
 		require.Equal(t, found, result.Failure != "", work)
 		if found {
-			require.Equal(t, []Pause{{Process: "B", Length: ttl + time.Millisecond, AtStart: true, OfSuccessor: true}}, result.Pauses)
+			lateStart := Pause{Process: "B", Length: ttl + time.Millisecond, AtStart: true, OfSuccessor: true}
+			require.Equal(t, []Pause{lateStart}, result.Pauses)
 		}
 	}
 }
