@@ -36,7 +36,8 @@
 // Exercises 2 and 7 accept an owner token made from the clock's nanoseconds.
 //
 // Exercises 4, 5 and 8 watch a waiter for a minute while the holder renews its lease, so they miss a waiter that evicts the
-// holder only later.
+// holder only later. They limit it to 100 commands per second, so they also miss one that counts more than 6,000
+// attempts first.
 //
 // Exercises 4 and 5 require less than their stages, and have shorter answers: a waiter need not recover from a lost reply.
 // Polling solves step 1 of exercise 4, and passes exercise 5. Step 2 of exercise 4 allows 12 commands in a wait of 9 seconds, not

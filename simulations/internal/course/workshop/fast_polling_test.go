@@ -13,7 +13,8 @@ import (
 // pollsEvery returns the answer to exercise 5 or 8 with another pause between its attempts.
 func pollsEvery(exercise, milliseconds int, edits ...edit) answer {
 	usual := map[int]string{5: "400 * time.Millisecond", 8: "100 * time.Millisecond"}[exercise]
-	return answer{exercise: exercise, solved: true, edits: append(edits, edit{usual, fmt.Sprint(milliseconds, " * time.Millisecond")})}
+	pause := edit{usual, fmt.Sprint(milliseconds, " * time.Millisecond")}
+	return answer{exercise: exercise, solved: true, edits: append(edits, pause)}
 }
 
 // The test limits the work instead of the time, which depends on the machine.
@@ -23,7 +24,8 @@ func TestFastPollingPassesWithLittleWork(t *testing.T) {
 		for _, milliseconds := range []int{1, 5, 10} {
 			t.Run(fmt.Sprintf("exercise %d, every %dms", exercise, milliseconds), func(t *testing.T) {
 				t.Parallel()
-				judged, err := All()[exercise-1].Run(t.Context(), root, Request{Files: pollsEvery(exercise, milliseconds).files(t)})
+				files := pollsEvery(exercise, milliseconds).files(t)
+				judged, err := All()[exercise-1].Run(t.Context(), root, Request{Files: files})
 				require.NoError(t, err)
 				require.True(t, judged.Done(), "%s%s%+v", judged.Compiler, judged.Crash, judged.Last())
 				for _, f := range judged.Findings {

@@ -207,9 +207,6 @@ func (s *session) judge(steps []step, stopAtFirstBreak bool) {
 		if s.Race != "" {
 			s.kind.reconsiderReplay(found)
 		}
-		if stopAtFirstBreak && found.Race != "" && found.Verdict == verdict.Holds && i < len(steps)-1 {
-			found.Run = nil // it is never shown, and every later report would repeat a fast poller's thousands of commands
-		}
 		s.report(found)
 		if found.Verdict != verdict.Holds && stopAtFirstBreak {
 			break
