@@ -34,10 +34,12 @@ type withChannelAndContext struct{ *reactingLock }
 
 func (l withChannelAndContext) Done() <-chan struct{} { return l.held.Done() }
 
+type wrapper func(*reactingLock) locks.Locker
+
 func hasChannel(l *reactingLock) locks.Locker { return withChannel{l} }
 
 // judgeSignal runs one race, or all checks if race is "".
-func judgeSignal(t *testing.T, wrap func(*reactingLock) locks.Locker, reaction, race string, promises ...oracle.Invariant) conclusion.Conclusion {
+func judgeSignal(t *testing.T, wrap wrapper, reaction, race string, promises ...oracle.Invariant) conclusion.Conclusion {
 	s := sessionFor(t, "", promises...)
 	s.Race = race
 	s.subject = locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
@@ -51,7 +53,7 @@ func judgeSignal(t *testing.T, wrap func(*reactingLock) locks.Locker, reaction, 
 func TestReleaseAfterAReportThatTheJudgeCannotSee(t *testing.T) {
 	const passItOn = "pass that on in the adapter"
 	for name, test := range map[string]struct {
-		wrap           func(*reactingLock) locks.Locker
+		wrap           wrapper
 		reaction       string
 		want           verdict.Verdict
 		reason, advice string
@@ -61,7 +63,8 @@ func TestReleaseAfterAReportThatTheJudgeCannotSee(t *testing.T) {
 			verdict.NotJudged, "whether Work tells", "a method Context()"},
 		"no release": {hasChannel, "tell", verdict.Holds, "", ""},
 		"a flag":     {func(l *reactingLock) locks.Locker { return withFlag{l} }, "tell release", verdict.Broken, "", passItOn},
-		"a callback": {func(l *reactingLock) locks.Locker { return withCallback{l} }, "tell release", verdict.Broken, "", passItOn},
+		"a callback": {func(l *reactingLock) locks.Locker { return withCallback{l} }, "tell release",
+			verdict.Broken, "", passItOn},
 		"a channel next to Context": {func(l *reactingLock) locks.Locker { return withChannelAndContext{l} }, "release",
 			verdict.Broken, "", "report the loss first"},
 	} {

@@ -51,7 +51,8 @@ func TestAdaptersPassALossOnOnceTheirLinesAreUncommented(t *testing.T) {
 							replaceIn(t, filepath.Join(folder, adapter), comment, code)
 						}
 					}
-					c, _ := judge(t, userlock.Lock{Program: language.command + " " + adapter, Dir: folder, Race: races.RenewalGivesUp.Name})
+					program := language.command + " " + adapter
+					c, _ := judge(t, userlock.Lock{Program: program, Dir: folder, Race: races.RenewalGivesUp.Name})
 					require.Equal(t, want, c.Verdict, c.Last().Story)
 				})
 			})

@@ -213,11 +213,14 @@ func (m *Mutex) Acquire(ctx context.Context, ttl time.Duration) (bool, error) { 
 func (m *Mutex) Release(ctx context.Context) error { return m.l.Unlock(ctx) }
 func (m *Mutex) WorkContext() context.Context { return m.l.Context() }
 `
+	ofExercise5 := func(file string) string {
+		return labFile(t, "stage5_renewal/exercise/"+file, "package exercise", "package lock")
+	}
 	for method, want := range map[string]verdict.Verdict{"// func (h": verdict.Broken, "func (h": verdict.Holds} {
 		dir := shopProject(t, map[string]string{
 			"lock/mutex.go":                  mutex,
-			"lock/lock.go":                   labFile(t, "stage5_renewal/exercise/lock.go.answer", "package exercise", "package lock"),
-			"lock/input.go":                  labFile(t, "stage5_renewal/exercise/input.go", "package exercise", "package lock"),
+			"lock/lock.go":                   ofExercise5("lock.go.answer"),
+			"lock/input.go":                  ofExercise5("input.go"),
 			"lock/testdata/judge/adapter.go": labFile(t, gobuild.PackageAdapter, "// func (h", method),
 		})
 		c := conclude(t, Lock{Folder: "lock/testdata/judge", Dir: dir, Race: "partition"})
