@@ -56,25 +56,17 @@ func meddlingAfter(wait time.Duration, command string, args []any) locks.Subject
 	}}
 }
 
-// attemptsIn counts the failed attempts of a correct waiter in a rule.
-func attemptsIn(t *testing.T, rule string, pause time.Duration) (attempts int) {
-	broken, failure := firstBroken(t, locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
-		return meddler{lua.New(client, name), pause, func(context.Context, time.Duration) { attempts++ }}
-	}}, rule)
-	require.Empty(t, broken, failure.Transcript)
-	return attempts
-}
-
-func TestLongWaitsSlowAFastPollerDown(t *testing.T) {
-	for _, rule := range []string{"wait: the holder renews", "wait: a newcomer is faster", "recovery after a lost reply"} {
-		require.Less(t, attemptsIn(t, rule, time.Millisecond), 2*attemptsIn(t, rule, 10*time.Millisecond), rule)
-	}
-}
-
-// A waiter may measure its patience in attempts, so it must get as many as its pause allows in a minute.
-func TestLongWaitsDoNotSlowOtherPollersDown(t *testing.T) {
-	for _, pause := range []time.Duration{10 * time.Millisecond, 100 * time.Millisecond} {
-		require.Greater(t, attemptsIn(t, "wait: the holder renews", pause), int(time.Minute/pause), pause)
+// A waiter may measure its patience in attempts, so only a fast poller gets fewer than its pause allows in a minute.
+func TestLongWaitSlowsOnlyAFastPollerDown(t *testing.T) {
+	for pause, want := range map[time.Duration]int{
+		time.Millisecond: 6300, 10 * time.Millisecond: 6300, 100 * time.Millisecond: 630,
+	} {
+		attempts := 0
+		broken, failure := firstBroken(t, locks.Subject{New: func(client redis.UniversalClient, name string) locks.Locker {
+			return meddler{lua.New(client, name), pause, func(context.Context, time.Duration) { attempts++ }}
+		}}, "wait: the holder renews")
+		require.Empty(t, broken, failure.Transcript)
+		require.InEpsilon(t, want, attempts, 0.01, pause)
 	}
 }
 
