@@ -68,16 +68,28 @@
 //
 // After a crash, a process can also start when the dead holder's lease has
 // expired, as a retry would. That uses up an expiry, but it is not a pause, so
-// MaxPause doesn't limit it. A lease is a TTL that the dead process has set,
-// with at most 15 minutes left, on a key that your code releases. Explore learns
-// these keys from the first run that deletes any without a fault or a pause.
-// Other keys may be records of finished work, so no process waits for them,
-// although those with a shorter TTL expire in the meantime.
+// MaxPause doesn't limit it. It does move the clock, so an assertion about a
+// time window must allow for it.
+//
+// A lease is a TTL that the dead process has set, with at most 15 minutes left,
+// on a lock or a claim. A lock is a key that your code deletes. A claim is a TTL
+// that its own process replaces with a longer one or none, as when "processing"
+// becomes "done"; its length must be the same in every run. Explore learns each
+// kind from the first run that shows it without a fault or a pause. It ignores
+// a random word of at least 20 characters in a key's name, such as a UUID, so
+// keys that differ only in such a word count as the same. Other keys may be
+// records of finished work, so no process waits for them, although those with a
+// shorter TTL expire in the meantime.
 //
 // A process that has already begun, for example with a sleep, can't start
 // later. If the holder sleeps before it crashes, the others have begun by then
 // unless they were paused, which takes two preemptions and can't outlast
-// MaxPause. In that case, let one of them sleep for longer than the lease.
+// MaxPause.
+//
+// Explore can therefore miss a crash bug, for example if a lock is left to
+// expire. So also write a test with a retry of its own: let the second process
+// sleep for longer than the lease, and pass Expiries(0) and Faults(1, Crash).
+// simulations/docs/test-your-code.md has an example.
 //
 // A paused process can also resume whenever another process wakes up, for up to
 // 200 wake-ups. Polling is an exception. A process is polling if it repeats a

@@ -3,6 +3,7 @@ package appcheck
 import (
 	"context"
 	"crypto/rand"
+	"fmt"
 	"testing"
 	"time"
 
@@ -108,12 +109,38 @@ func TestSuccessorOfAHolderThatSleeps(t *testing.T) {
 	}
 }
 
-func TestKeysWithRandomNamesDoNotRestartTheSearchForever(t *testing.T) {
-	bounds := crashesWithin(time.Second)
-	bounds.MaxSteps = 2000
-	require.Empty(t, explore(t, processes(holdsBriefly, func(ctx context.Context, client *redis.Client) {
-		key := rand.Text()
-		client.Set(ctx, key, 1, ttl)
-		client.Del(ctx, key)
-	}), bounds).Failure)
+// A lease that differs in each run in a way that stableName doesn't hide is never recognized.
+func TestLeasesThatDifferInEachRunDoNotRestartTheSearchForever(t *testing.T) {
+	for name, end := range map[string]func(ctx context.Context, client *redis.Client, key string){
+		"released":  func(ctx context.Context, client *redis.Client, key string) { client.Del(ctx, key) },
+		"completed": func(ctx context.Context, client *redis.Client, key string) { client.Persist(ctx, key) },
+	} {
+		bounds := crashesWithin(time.Second)
+		bounds.MaxSteps = 2000
+		require.Empty(t, explore(t, processes(holdsBriefly, func(ctx context.Context, client *redis.Client) {
+			key := rand.Text()[:8]
+			client.Set(ctx, key, 1, ttl)
+			end(ctx, client, key)
+		}), bounds).Failure, name)
+	}
+}
+
+// withCache is a crash test whose setup stores keys with so many different TTLs. No process uses them.
+func withCache(ttls int) Program {
+	return func(run *Run) {
+		ctx, pipe := context.Background(), run.Redis().Pipeline()
+		for i := range ttls {
+			pipe.Set(ctx, fmt.Sprint("cache:", i), i, time.Hour+time.Duration(i)*time.Second)
+		}
+		_, _ = pipe.Exec(ctx)
+		processes(holdsBriefly, holdsBriefly)(run)
+	}
+}
+
+// Allocations stand in for the time, which would depend on the machine. BenchmarkCrashWithManyTTLs measures that.
+func TestWorkOfACrashTestGrowsLinearlyWithTheTTLs(t *testing.T) {
+	allocations := func(ttls int) float64 {
+		return testing.AllocsPerRun(1, func() { explore(t, withCache(ttls), crashesWithin(time.Second)) })
+	}
+	require.Less(t, allocations(100), 4*allocations(25))
 }
