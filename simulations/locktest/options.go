@@ -28,8 +28,9 @@ func defaultSettings() settings {
 // Expiries sets how often processes can be paused in one run: n times until a
 // TTL expires or a context's deadline passes, and n times until another process
 // wakes up. The default is 1. With 0, time passes only while every process is
-// sleeping or waiting, so a short sleep can hide a bug. Prefer [MaxPause] to
-// Expiries(0).
+// sleeping or waiting, so a short sleep can hide a bug. Use [MaxPause] for
+// processes that start together, and Expiries(0) for a [Crash] test with a
+// retry of its own, where a pause could make the only retry time out.
 func Expiries(n int) Option { return Option{func(s *settings) { s.Expiries, s.Delays = n, n }} }
 
 // MaxPause limits how long a process can be paused at one step. For example,
@@ -49,13 +50,12 @@ type Fault uint
 const (
 	// Crash stops a process forever, either before a step or after its command
 	// or Call has taken effect. The process's deferred calls take no steps.
-	// Assertions must allow for its unfinished work, and can use OnCrash to
-	// learn which process crashed.
+	// Unless another process retries its work, assertions must allow for that
+	// work being unfinished. OnCrash tells them which process crashed.
 	//
 	// Explore also lets another process start when the dead holder's lease has
-	// expired, if that takes at most 15 minutes. A process that has already
-	// begun, for example with a sleep, can't start later. See "Which runs are
-	// tried" in the package documentation.
+	// expired, but it doesn't recognize every lease, so add a test with a retry
+	// of its own. See "Which runs are tried" in the package documentation.
 	Crash = Fault(faults.KindCrash)
 	// LostRequest makes a command fail without Redis executing it.
 	LostRequest = Fault(faults.KindLostRequest)

@@ -47,21 +47,18 @@ func TestRecommended(t *testing.T) {
 	}
 }
 
-func TestCrash(t *testing.T) {
+func TestRetryAfterCrash(t *testing.T) {
 	locktest.Explore(t, func(run *locktest.Run) {
-		db, crashed := newFakeDatabase(1), false
-		for _, buyer := range []string{"a", "b"} {
+		db := newFakeDatabase(1)
+		for _, delay := range []time.Duration{0, time.Minute} {
 			run.Process(func(ctx context.Context, client *redis.Client) {
-				locktest.OnCrash(ctx, func() { crashed = true })
-				shop.Buy(ctx, client, db, buyer)
+				time.Sleep(delay) // the second process is the retry
+				shop.Buy(ctx, client, db, "a")
 			})
 		}
 		run.Wait()
-		require.LessOrEqual(run, db.Sold(), 1)
-		if !crashed { // a buyer may die while holding the lock
-			require.Equal(run, 1, db.Sold())
-		}
-	}, locktest.MaxPause(time.Second), locktest.Faults(1, locktest.Crash))
+		require.Equal(run, 1, db.Sold())
+	}, locktest.Expiries(0), locktest.Faults(1, locktest.Crash))
 }
 
 // The work outlasts the lease. Only a buyer who comes after the lease has ended shows that.
