@@ -35,7 +35,7 @@ func (c Conclusion) lackedStage(violation findings.Finding) (solution string) {
 		return cmp.Or(solutionByRule[violation.RuleName], "1")
 	}
 	if releasesLaterAcquisition(violation) || lacksScript(violation) || inheritsTTL(violation) ||
-		inLastMoment(violation) || acceptsFailedTry(violation) || trustsOwnState(violation) {
+		inLastMoment(violation) || inReentry(violation) || acceptsFailedTry(violation) || trustsOwnState(violation) {
 		return "" // no lesson shows these, so the result names the fix
 	}
 	event := violation.Conflict()
@@ -106,6 +106,11 @@ func inheritsTTL(f findings.Finding) bool {
 func inLastMoment(f findings.Finding) bool {
 	unsafe := f.Invariant == oracle.Exclusion || f.Invariant == oracle.OwnerOnly
 	return unsafe && f.Race == races.LastMoment.Name && f.Run != nil && races.HitsLastMoment(f.Run.Trace)
+}
+
+// inReentry reports whether a holder that was paused during a re-entry has changed another process's key.
+func inReentry(f findings.Finding) bool {
+	return f.Race == races.ReentryPause.Name && f.Invariant == oracle.OwnerOnly && f.HasEvent(trace.Stopped)
 }
 
 // renewsAfterFailedUnlock reports whether the lock stays for ever, and its lease has grown since its owner's Unlock failed.

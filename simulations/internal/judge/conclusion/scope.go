@@ -154,7 +154,8 @@ func (c Conclusion) racesNotPlayed() (reasons []string, names map[string][]strin
 		lacksContext := race.Renews && !slices.Contains(c.Methods, "Context")
 		lacksWatchdog := race.Watchdog && c.Renews == nil
 		lacksMethod := f.Verdict == verdict.NotOffered && (race.Waits || lacksContext || lacksWatchdog || f.Cause == cause.RunsInRealTime)
-		if played || lacksMethod || f.Reason == "" || slices.Contains(names[f.Reason], f.Race) {
+		lacksReentry := f.Verdict == verdict.NotOffered && f.Race == races.ReentryPause.Name
+		if played || lacksMethod || lacksReentry || f.Reason == "" || slices.Contains(names[f.Reason], f.Race) {
 			continue
 		}
 		if names[f.Reason] == nil {

@@ -102,7 +102,7 @@ func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool
 	if ttl < durationFrom("REFUSE_UNDER") {
 		return false, fmt.Errorf("a TTL of %s is too short", ttl)
 	}
-	if l.held && l.bug == "trusts its flag" {
+	if l.held && l.reenter(ctx, ttl) {
 		return true, nil
 	}
 	for start, token := time.Now(), rand.Text(); ; time.Sleep(ttl / 10) {
@@ -124,6 +124,21 @@ func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool
 			return acquired, err
 		}
 	}
+}
+
+// reenter reports whether the holder may enter again without a new acquisition.
+func (l *renewingLock) reenter(ctx context.Context, ttl time.Duration) bool {
+	switch l.bug {
+	case "re-enters with a script":
+		return l.run(ctx, renewScript, l.token, ttl.Milliseconds()).Val() == int64(1)
+	case "re-enters with GET and SET":
+		return l.Get(ctx, l.key).Val() == l.token && l.Set(ctx, l.key, l.token, ttl).Err() == nil
+	case "waits for its own hold":
+		for l.Get(ctx, l.key).Val() == l.token {
+			time.Sleep(20 * time.Millisecond)
+		}
+	}
+	return l.bug == "trusts its flag"
 }
 
 func (l *renewingLock) set(ctx context.Context, token string, ttl time.Duration) (bool, error) {

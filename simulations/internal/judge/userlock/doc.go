@@ -17,6 +17,9 @@
 // Context, it must report a loss in time even if replies are slow or a renewal hangs. Unlock is also called without an
 // acquisition. After Unlock, only commands that name the lock count, so a heartbeat on another key may go on.
 //
+// If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
+// commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.
+//
 // Once a violation has shown two holders or an unprotected one, plain make judge skips the remaining explorations: see
 // Lock.StopsEarly. It continues if SHOW, FORMAT, PROMISES, ACTORS, EXPIRIES or FAULTS is set.
 //
@@ -130,7 +133,8 @@
 //     for more than ten seconds. Programs receive a simulated network error as an error reply, so the judge also misses one
 //     that makes this mistake only after a connection error or a timeout. Check that your lock returns those errors.
 //   - The result mentions a script that is never sent after NOSCRIPT only if an ordinary acquisition, renewal or release runs it.
-//   - The judge doesn't notice if a reentrant call with a shorter TTL shortens the outer lease.
+//   - The judge doesn't notice if a reentrant call with a shorter TTL shortens the outer lease. It pauses a re-entry only in
+//     TryLock, not in Lock or in an inner Unlock.
 //   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog. If the client resends an
 //     acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
 //   - If the lock has a watchdog, the judge catches a reused owner token only with LOCK=, and only while go-redis's retries
