@@ -8,6 +8,7 @@ import (
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/cli/peerverdicts"
 	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/atomicfile"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -73,7 +74,7 @@ func SaveBlock(path, name, text string) error {
 	if !found {
 		return fmt.Errorf("%s has no block %q", path, name)
 	}
-	return os.WriteFile(path, []byte(before+text+after), 0o644)
+	return atomicfile.Write(path, []byte(before+text+after))
 }
 
 // cutBlock returns the text of a block, and what is before and after it.

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"redislocklab/simulations/internal/cli/report"
+	"redislocklab/simulations/internal/support/atomicfile"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -89,10 +90,7 @@ func save(path, text string) error {
 	if text == "" {
 		return os.Remove(path)
 	}
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return err
-	}
-	return os.WriteFile(path, []byte(text), 0o644)
+	return atomicfile.Write(path, []byte(text)) // a page also has text that isn't generated
 }
 
 // blockPattern matches a block, which stands between two comments. The first one names its kind and its arguments:

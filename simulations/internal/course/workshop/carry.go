@@ -26,12 +26,7 @@ func (e Exercise) Carry(root string, solved findings.Files, to Exercise) error {
 	if err != nil {
 		return err
 	}
-	for _, step := range steps {
-		if err := step(); err != nil {
-			return err
-		}
-	}
-	return nil
+	return runSteps(steps)
 }
 
 // carrySteps returns the writes that the copy still needs. Each is atomic, so that every file is always either that of
@@ -68,7 +63,7 @@ func (e Exercise) carrySteps(root string, solved findings.Files, to Exercise) (s
 		text, isWanted := wanted[name]
 		switch {
 		case !isWanted: // the lock does not use this file of the starter
-			steps = append(steps, func() error { return os.Remove(to.path(root, name)) })
+			steps = append(steps, func() error { return unlessMissing(os.Remove(to.path(root, name))) })
 		case !sameFile(current, wanted, name):
 			steps = append(steps, func() error { return atomicfile.Write(to.path(root, name), text) })
 		}

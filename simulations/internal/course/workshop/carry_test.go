@@ -111,3 +111,13 @@ func TestCarryAfterAnInterruption(t *testing.T) {
 		}
 	}
 }
+
+func TestCarriesAtOnceMakeOneCopy(t *testing.T) {
+	root, from, to, solved := beforeCarry(t, nil)
+	slow, err := from.carrySteps(root, solved, to)
+	require.NoError(t, err)
+	require.NoError(t, from.Carry(root, solved, to))
+	want := filesOf(t, to, root)
+	require.NoError(t, runSteps(slow))
+	require.Equal(t, want, filesOf(t, to, root))
+}

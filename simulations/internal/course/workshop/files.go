@@ -3,7 +3,9 @@ package workshop
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -142,52 +144,22 @@ func (e Exercise) Untouched(root string, files findings.Files) bool {
 	return err == nil && (bytes.Equal(files[e.File()], starter[e.File()]) || e.isReleasedStarter(files[e.File()]))
 }
 
-// Reset restores the starter. It keeps the reader's files in the same folder, under names that git ignores, and
-// returns those names.
-func (e Exercise) Reset(root string) (kept []string, err error) {
-	starter, err := e.Starter(root)
-	if err != nil {
-		return nil, err
-	}
-	current, err := e.ReaderFiles(root)
-	if err != nil {
-		return nil, err
-	}
-	for name, text := range current {
-		if bytes.Equal(text, starter[name]) || e.isReleasedStarter(text) {
-			continue
-		}
-		keep, err := e.freeName(root, name)
-		if err != nil {
-			return kept, err
-		}
-		if err := os.Rename(e.path(root, name), e.path(root, keep)); err != nil {
-			return kept, err
-		}
-		kept = append(kept, e.Folder+"/"+keep)
-	}
-	slices.Sort(kept)
-	for name, text := range starter {
-		if saved, err := os.ReadFile(e.path(root, name)); err == nil && bytes.Equal(saved, text) {
-			continue
-		}
-		if err := os.WriteFile(e.path(root, name), text, 0o644); err != nil {
-			return kept, err
+// runSteps runs the writes of a reset or a copy, up to the first that fails.
+func runSteps(steps []func() error) error {
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
 		}
 	}
-	return kept, nil
+	return nil
 }
 
-// freeName returns a name for the reader's file that does not exist yet.
-func (e Exercise) freeName(root, name string) (string, error) {
-	for i := 1; ; i++ {
-		free := fmt.Sprintf("%s.yours%d", name, i)
-		if _, err := os.Lstat(e.path(root, free)); os.IsNotExist(err) {
-			return free, nil
-		} else if err != nil {
-			return "", err
-		}
+// unlessMissing returns nil if the error only says that a file doesn't exist.
+func unlessMissing(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
 	}
+	return err
 }
 
 // readText returns the text of a file in UTF-8, without a byte-order mark and with a line feed after each line,
@@ -203,11 +175,16 @@ const byteOrderMark = "\ufeff"
 // readCode is like readText, but a Lua script keeps its byte-order mark, because go:embed would keep it.
 func readCode(path string) ([]byte, error) {
 	saved, err := os.ReadFile(path)
+	return asCode(path, saved), err
+}
+
+// asCode returns what readCode does for a file with this content.
+func asCode(path string, saved []byte) []byte {
 	hasMark := func(mark string) bool { return bytes.HasPrefix(saved, []byte(mark)) }
 	if filepath.Ext(path) == ".lua" && slices.ContainsFunc([]string{byteOrderMark, "\xff\xfe", "\xfe\xff"}, hasMark) {
-		return append([]byte(byteOrderMark), decode(saved)...), err
+		return append([]byte(byteOrderMark), decode(saved)...)
 	}
-	return decode(saved), err
+	return decode(saved)
 }
 
 // markedScript says how to repair an embedded script with a byte-order mark. It returns "" if there is none.

@@ -5,11 +5,11 @@ import (
 	"crypto/sha256"
 	"embed"
 	"encoding/hex"
-	"os"
 	"regexp"
 	"slices"
 
 	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/support/atomicfile"
 )
 
 // releasedStarters has, for some exercises, the beginning of the SHA-256 of their earlier starters.
@@ -66,7 +66,7 @@ func (e Exercise) restoreReleased(root string, files findings.Files) error {
 			return err
 		}
 		files[name] = text
-		if err := os.WriteFile(e.path(root, name), files[name], 0o644); err != nil {
+		if err := atomicfile.Write(e.path(root, name), text); err != nil {
 			return err
 		}
 	}
