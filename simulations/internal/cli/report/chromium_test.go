@@ -114,8 +114,15 @@ func (c *chromium) next(wanted func(message) bool) message {
 	}
 }
 
-// open loads a file in a new page, with an address after "#".
+// open is load, and also waits for the next frame. The page scrolls to its address only then, which would undo a test's scroll.
 func (c *chromium) open(file, address string) {
+	c.t.Helper()
+	c.load(file, address)
+	run[any](c, `new Promise(requestAnimationFrame)`)
+}
+
+// load loads a file in a new page, with an address after "#".
+func (c *chromium) load(file, address string) {
 	c.t.Helper()
 	for _, url := range []string{"about:blank", "file://" + filepath.ToSlash(file) + "#" + address} {
 		c.call("Page.navigate", object{"url": url}, nil)

@@ -251,7 +251,7 @@ func (c *chromium) compareWith(nth int) {
 func TestAllRunsAreVisibleWithoutJavaScript(t *testing.T) {
 	c, file, page := startLab(t)
 	c.call("Emulation.setScriptExecutionDisabled", object{"value": true}, nil)
-	c.open(file, "")
+	c.load(file, "")
 	for _, part := range []string{"h2", "p", "svg", "table"} {
 		require.Equal(t, len(page.Runs())+shopCells, run[int](c, `[...document.querySelectorAll('.run')].filter(run => run.querySelector(%q).checkVisibility()).length`, part), part)
 	}

@@ -67,7 +67,6 @@ func TestBackReturnsToTheCell(t *testing.T) {
 				c.open(file, start)
 				moved := run[float64](c, `(async () => {
 					const settled = () => new Promise(done => addEventListener('hashchange', () => setTimeout(done, 100), { once: true }));
-					await new Promise(requestAnimationFrame);
 					const link = document.querySelectorAll(':is(#races, #shop) table')[%d].querySelector('a');
 					link.scrollIntoView({ block: 'center' });
 					const top = link.getBoundingClientRect().top;

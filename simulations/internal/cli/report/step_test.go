@@ -137,7 +137,7 @@ func TestControlsNeverHideTheStep(t *testing.T) {
 		c.resize(1366, 650)
 		for _, address := range []string{"", gcPauseBeside, gcPauseBeside + "&step=13"} {
 			c.open(file, address)
-			require.False(t, run[bool](c, `new Promise(requestAnimationFrame).then(() => %s)`, isHidden), "%s: %s", language, address)
+			require.False(t, run[bool](c, `%s`, isHidden), "%s: %s", language, address)
 		}
 
 		// The tallest runs are the ones at risk, both alone and next to another one.
