@@ -25,7 +25,7 @@ function render() {
   showShopTable(shown);
   if (shown.length === 0) return;
 
-  shown[0].svg.parentElement.append(byID('legend'));
+  runAboveLegend(shown).svg.parentElement.append(byID('legend'));
   const divergence = findDivergence(view), positions = rowPositions(view, divergence);
   shown.forEach((run, side) => layOut(run, side, view, positions, divergence));
   showStatus(view, divergence);

@@ -12,6 +12,11 @@ function findShopRun(situation, handler) {
   return found;
 }
 
+const hasCross = run => run.svg.querySelector('.x') !== null;
+
+// runAboveLegend returns the first run, except in the shop, whose legend explains only the cross and goes below a run that has one.
+const runAboveLegend = shown => shown.find(run => run.handler && hasCross(run)) ?? shown[0];
+
 // showShopTable hides the races between a run of the shop and its table, and marks the cells that are shown.
 function showShopTable(shown) {
   if (!byID('shop')) return;
@@ -19,7 +24,7 @@ function showShopTable(shown) {
   document.body.classList.toggle('shopping', shopping);
   byID('shop-legend').hidden = !shopping;
   // Without its mark in the picture, this entry would seem to explain the outcome above it.
-  document.querySelector('#legend .cross').hidden = shopping && !shown.some(run => run.svg.querySelector('.x'));
+  document.querySelector('#legend .cross').hidden = shopping && !shown.some(hasCross);
   for (const link of document.querySelectorAll('#shop a')) {
     link.ariaCurrent = shown.some(run => link.hash === `#${run.element.id}`) ? 'true' : null;
   }
