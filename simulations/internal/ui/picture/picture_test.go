@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations"
+	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/ui/picture"
 )
 
@@ -25,6 +27,24 @@ func TestEveryStepHasItsWords(t *testing.T) {
 			require.Contains(t, strings.Join(text, " "), row.Title(), race.Name)
 			require.Contains(t, strings.Join(text, " "), row.Result, race.Name)
 		}
+	}
+}
+
+func TestRequestThatDoesNotArriveHeadsForItsDestination(t *testing.T) {
+	for _, kind := range []trace.Kind{trace.Lost, trace.Delayed} {
+		drawn := picture.OfApplication(trace.Trace{
+			{Kind: kind, Actor: "A", Command: trace.Command{Name: "get", Args: []string{"stock"}}},
+			{Kind: kind, Actor: "A", Call: "commit"},
+		})
+		redis, database := drawn.Heads[1].X, drawn.Heads[2].X
+		endOf := func(row picture.Row) int {
+			end, err := strconv.Atoi(regexp.MustCompile(`M\d+ 0H(\d+)`).FindStringSubmatch(fmt.Sprint(row.Marks))[1])
+			require.NoError(t, err)
+			return end
+		}
+		require.Less(t, endOf(drawn.Rows[0]), redis, kind)
+		require.Greater(t, endOf(drawn.Rows[1]), (redis+database)/2, kind)
+		require.Less(t, endOf(drawn.Rows[1]), database, kind)
 	}
 }
 

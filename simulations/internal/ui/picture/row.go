@@ -163,10 +163,10 @@ func (p plan) arrow(r *Row, x int) (end int, drawn bool) {
 		end = redis - 9
 		r.Marks.add("a", head, end)
 	case trace.Lost: // it does not arrive
-		end = redis - 24
+		end = p.destination(r) - 24
 		r.Marks.add("x", cross, end)
 	case trace.Delayed: // it has not arrived yet
-		end = redis - 24
+		end = p.destination(r) - 24
 		r.Marks.add("a", head, end)
 	case trace.Stepped:
 		end = p.databaseLine() - 2
@@ -189,6 +189,14 @@ func (p plan) arrow(r *Row, x int) (end int, drawn bool) {
 		return 0, false
 	}
 	return end, end > 0
+}
+
+// destination is the position of the line to which a request goes. A call to an application's database has no command.
+func (p plan) destination(r *Row) int {
+	if p.database && r.Command.Name == "" {
+		return p.databaseLine()
+	}
+	return p.nodeOf(r.Node)
 }
 
 // owners writes the name of the owner where a lease begins, and of a client where it enters the critical
