@@ -78,7 +78,7 @@ var scenarios = racespec.Add([]racespec.Race{
 	{
 		Scenario: world.Scenario{
 			Name: "restart-late", About: oracle.Exclusion, Nodes: 3, OwnServers: true, Story: restartLate,
-			What: i18n.Mark("the same, but the node stays down for longer than any TTL"),
+			What: i18n.Mark("a node loses its keys and stays down for longer than any TTL"),
 		},
 	},
 	{

@@ -79,7 +79,7 @@ var tryAfterLoss = Race{
 var useAfterLoss = Race{
 	Scenario: world.Scenario{
 		Name:  "use-after-loss",
-		What:  i18n.Mark("the same, with an Unlock in between"),
+		What:  i18n.Mark("the holder unlocks a lost lock and reacquires it"),
 		About: oracle.Exclusion,
 	},
 	Solution: "5",

@@ -11,7 +11,7 @@ import (
 var workAfterWait = Race{
 	Scenario: world.Scenario{
 		Name:  "work-after-wait",
-		What:  i18n.Mark("the same after a long wait"),
+		What:  i18n.Mark("a waiter works on after Lock's context is cancelled"),
 		About: oracle.Exclusion,
 		Waits: true,
 	},
