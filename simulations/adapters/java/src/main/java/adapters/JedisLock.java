@@ -37,4 +37,9 @@ public class JedisLock {
     public void unlock() {
         jedis.eval(UNLOCK, List.of(key), List.of(String.valueOf(token)));
     }
+
+    // If your lock tells its holder about a loss, add this method to your adapter. For a callback, set the flag there and
+    // clear it before each acquisition. The flag must be volatile, because a watchdog sets it from another thread.
+    // private volatile boolean lost;
+    // public boolean isLost() { return lost; }
 }
