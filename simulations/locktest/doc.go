@@ -75,11 +75,11 @@
 // on a lock or a claim. A lock is a key that your code deletes. A claim is a TTL
 // that its own process replaces with a longer one or none, as when "processing"
 // becomes "done"; its length must be the same in every run. Explore learns each
-// kind from the first run that shows it without a fault or a pause. It ignores
-// a random word of at least 20 characters in a key's name, such as a UUID, so
-// keys that differ only in such a word count as the same. Other keys may be
-// records of finished work, so no process waits for them, although those with a
-// shorter TTL expire in the meantime.
+// kind from the first run that shows it without a fault or a pause. A name can
+// contain a UUID, or at least 20 random characters in base 16, 32 or 64. Keys
+// that have the same TTL and differ only in such a word count as the same. Other
+// keys may be records of finished work, so no process waits for them, although
+// those with a shorter TTL expire in the meantime.
 //
 // A process that has already begun, for example with a sleep, can't start
 // later. If the holder sleeps before it crashes, the others have begun by then

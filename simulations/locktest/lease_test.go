@@ -48,10 +48,11 @@ func uuid() string {
 
 // randomIDs begin with the separator that joins them to a key's prefix.
 var randomIDs = map[string]func() string{
-	"a UUID":                func() string { return ":" + uuid() },
-	"a UUID after a hyphen": func() string { return "-" + uuid() },
-	"base 16":               func() string { return fmt.Sprintf("_%x", randomBytes()) },
-	"base 32":               func() string { return "_" + rand.Text() },
+	"a UUID":                       func() string { return ":" + uuid() },
+	"a UUID after a hyphen":        func() string { return "-" + uuid() },
+	"base 16":                      func() string { return fmt.Sprintf("_%x", randomBytes()) },
+	"a fixed ID that looks random": func() string { return "_evt_1NG8Du2eZvKYlo2CUI79vXWy" },
+	"base 32":                      func() string { return "_" + rand.Text() },
 	"base 64": func() string {
 		return ":" + base64.StdEncoding.EncodeToString(append([]byte("abcdef"), randomBytes()...))
 	},
@@ -128,22 +129,45 @@ func TestLeaseWithARandomName(t *testing.T) {
 	}
 }
 
-func TestRecordWithTheSameRandomIDAsALockIsNoLease(t *testing.T) {
+// The prefixes differ only in letters that could belong to the ID, and some IDs make the whole name look random.
+func TestRecordWithALocksRandomIDIsNoLease(t *testing.T) {
+	recordThenWork := func(ctx context.Context, client *redis.Client, id string, work func()) {
+		if client.SetNX(ctx, "process"+id, 1, 10*time.Second).Val() {
+			defer client.Del(ctx, "process"+id)
+			if client.SetNX(ctx, "processed"+id, 1, 5*time.Minute).Val() {
+				work()
+			}
+		}
+	}
 	for name, newID := range randomIDs {
 		t.Run(name, func(t *testing.T) {
-			if name != "a UUID" {
+			if name != "a UUID after a hyphen" {
 				testlevel.Long(t)
 			}
-			Explore(t, requestedTwice(newID, func(ctx context.Context, client *redis.Client, id string, work func()) {
-				if client.SetNX(ctx, "lock"+id, 1, 10*time.Second).Val() {
-					defer client.Del(ctx, "lock"+id)
-					if client.SetNX(ctx, "seen"+id, 1, 5*time.Minute).Val() {
-						work()
-					}
-				}
-			}), crashTest...)
+			Explore(t, requestedTwice(newID, recordThenWork), crashTest...)
 		})
 	}
+}
+
+// In the first run, only A takes the lock. B uses another TTL, and only its crash leaves unfinished work.
+func TestLockWithAFixedNameIsALeaseWithAnyTTL(t *testing.T) {
+	result := resultOf(t, func(run *Run) {
+		unfinished := false
+		for _, ttl := range []time.Duration{time.Minute, 10 * time.Second} {
+			run.Process(func(ctx context.Context, client *redis.Client) {
+				if ttl < time.Minute && client.Exists(ctx, "done").Val() == 1 || !client.SetNX(ctx, "lock", 1, ttl).Val() {
+					return
+				}
+				defer client.Del(ctx, "lock")
+				require.False(run, unfinished)
+				unfinished = ttl < time.Minute
+				client.Set(ctx, "done", 1, 0)
+				unfinished = false
+			})
+		}
+		run.Wait()
+	}, crashTest...)
+	require.Contains(t, timeline(result), "A starts 10.001s later")
 }
 
 // The first run completes a claim but uses no lock, because A finds no order yet.

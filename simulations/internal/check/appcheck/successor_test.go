@@ -109,7 +109,7 @@ func TestSuccessorOfAHolderThatSleeps(t *testing.T) {
 	}
 }
 
-// A lease that differs in each run in a way that stableName doesn't hide is never recognized.
+// These names are too short to look random, so each run has a new lease.
 func TestLeasesThatDifferInEachRunDoNotRestartTheSearchForever(t *testing.T) {
 	for name, end := range map[string]func(ctx context.Context, client *redis.Client, key string){
 		"released":  func(ctx context.Context, client *redis.Client, key string) { client.Del(ctx, key) },
@@ -142,5 +142,5 @@ func TestWorkOfACrashTestGrowsLinearlyWithTheTTLs(t *testing.T) {
 	allocations := func(ttls int) float64 {
 		return testing.AllocsPerRun(1, func() { explore(t, withCache(ttls), crashesWithin(time.Second)) })
 	}
-	require.Less(t, allocations(100), 4*allocations(25))
+	require.Less(t, allocations(200), 2.2*allocations(100))
 }
