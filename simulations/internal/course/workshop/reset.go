@@ -67,7 +67,7 @@ func (e Exercise) resetSteps(root string, keep func(backup string)) (steps []fun
 func (e Exercise) writeBackup(root, name string, saved []byte) (backup string, err error) {
 	for i := 1; ; i++ {
 		backup = fmt.Sprintf("%s.yours%d", name, i)
-		file, err := os.OpenFile(e.path(root, backup), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+		file, err := os.OpenFile(e.path(root, backup), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) // the original may be private
 		if errors.Is(err, fs.ErrExist) {
 			continue
 		} else if err != nil {

@@ -110,6 +110,19 @@ func TestResetOvertakenByAnotherKeepsAnAddedFile(t *testing.T) {
 	}
 }
 
+// A write in place would leave half a file after Ctrl-C. A second name for the old file shows whether there was one.
+func TestResetReplacesAFileInsteadOfRewritingIt(t *testing.T) {
+	e, root := edited(t, findings.Files{"lock.go": []byte("// mine\n")})
+	if err := os.Link(e.path(root, "lock.go"), e.path(root, "old")); err != nil {
+		t.Skip("this file system has no hard links: ", err)
+	}
+	_, err := e.Reset(root)
+	require.NoError(t, err)
+	old, err := os.ReadFile(e.path(root, "old"))
+	require.NoError(t, err)
+	require.Equal(t, "// mine\n", string(old))
+}
+
 // A link that leads nowhere has its name, too.
 func TestBackupTakesNoNameThatExists(t *testing.T) {
 	e, root := edited(t, findings.Files{"lock.go": []byte("// new\n"), "lock.go.yours1": []byte("// old\n")})
