@@ -11,7 +11,7 @@ import (
 var workAfterWait = Race{
 	Scenario: world.Scenario{
 		Name:  "work-after-wait",
-		What:  i18n.Mark("a waiter works on after Lock's context is cancelled"),
+		What:  i18n.Mark("a waiter gets the lock, then Lock's context ends"),
 		About: oracle.Exclusion,
 		Waits: true,
 	},

@@ -14,7 +14,7 @@ function findShopRun(situation, handler) {
 
 const hasCross = run => run.svg.querySelector('.x') !== null;
 
-// runAboveLegend returns the first run, except in the shop, whose legend explains only the cross and goes below a run that has one.
+// runAboveLegend returns the first run. The shop's legend explains only the cross, so it goes below a run that has one.
 const runAboveLegend = shown => shown.find(run => run.handler && hasCross(run)) ?? shown[0];
 
 // showShopTable hides the races between a run of the shop and its table, and marks the cells that are shown.

@@ -110,7 +110,7 @@ func inLastMoment(f findings.Finding) bool {
 
 // inReentry reports whether a holder that was paused during a re-entry has changed another process's key.
 func inReentry(f findings.Finding) bool {
-	return f.Race == races.ReentryPause.Name && f.Invariant == oracle.OwnerOnly && f.HasEvent(trace.Stopped)
+	return f.Race == races.ReentryPause.Name && f.Invariant == oracle.OwnerOnly
 }
 
 // renewsAfterFailedUnlock reports whether the lock stays for ever, and its lease has grown since its owner's Unlock failed.

@@ -100,6 +100,21 @@ func TestReentryIsNotBlamedForTheWatchdog(t *testing.T) {
 	require.NotEqual(t, races.ReentryPause.Name, c.Violations[0].Race)
 }
 
+// reenter reports whether the holder may enter again without a new acquisition.
+func (l *renewingLock) reenter(ctx context.Context, ttl time.Duration) bool {
+	switch l.bug {
+	case "re-enters with a script":
+		return l.run(ctx, renewScript, l.token, ttl.Milliseconds()).Val() == int64(1)
+	case "re-enters with GET and SET":
+		return l.Get(ctx, l.key).Val() == l.token && l.Set(ctx, l.key, l.token, ttl).Err() == nil
+	case "waits for its own hold":
+		for l.Get(ctx, l.key).Val() == l.token {
+			time.Sleep(20 * time.Millisecond)
+		}
+	}
+	return l.bug == "trusts its flag"
+}
+
 func TestReentryOfAProgramInRealTime(t *testing.T) {
 	testlevel.Long(t)
 	server := realredis.Start(t)

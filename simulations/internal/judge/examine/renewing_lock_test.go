@@ -126,21 +126,6 @@ func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool
 	}
 }
 
-// reenter reports whether the holder may enter again without a new acquisition.
-func (l *renewingLock) reenter(ctx context.Context, ttl time.Duration) bool {
-	switch l.bug {
-	case "re-enters with a script":
-		return l.run(ctx, renewScript, l.token, ttl.Milliseconds()).Val() == int64(1)
-	case "re-enters with GET and SET":
-		return l.Get(ctx, l.key).Val() == l.token && l.Set(ctx, l.key, l.token, ttl).Err() == nil
-	case "waits for its own hold":
-		for l.Get(ctx, l.key).Val() == l.token {
-			time.Sleep(20 * time.Millisecond)
-		}
-	}
-	return l.bug == "trusts its flag"
-}
-
 func (l *renewingLock) set(ctx context.Context, token string, ttl time.Duration) (bool, error) {
 	retries := map[string]int{"accepts errors after retries": 4, "retries": 2, "retries forever": math.MaxInt}[l.bug]
 	acquired, err := l.SetNX(ctx, l.key, token, ttl).Result()

@@ -38,8 +38,8 @@ public class JedisLock {
         jedis.eval(UNLOCK, List.of(key), List.of(String.valueOf(token)));
     }
 
-    // If your lock tells its holder about a loss, add this method to your adapter. For a callback, set the flag there and
-    // clear it before each acquisition. The flag must be volatile, because a watchdog sets it from another thread.
+    // If your lock tells its holder about a loss, add these lines to your adapter. Set the flag in the lock's callback and
+    // clear it before each acquisition. If the lock has a flag of its own, return that instead.
     // private volatile boolean lost;
     // public boolean isLost() { return lost; }
 }
