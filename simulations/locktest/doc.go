@@ -71,15 +71,22 @@
 // MaxPause doesn't limit it. It does move the clock, so an assertion about a
 // time window must allow for it.
 //
-// A lease is a TTL that the dead process has set, with at most 15 minutes left,
-// on a lock or a claim. A lock is a key that your code deletes. A claim is a TTL
-// that its own process replaces with a longer one or none, as when "processing"
-// becomes "done"; its length must be the same in every run. Explore learns each
-// kind from the first run that shows it without a fault or a pause. A name can
-// contain a UUID, or at least 20 random characters in base 16, 32 or 64. Keys
-// that have the same TTL and differ only in such a word count as the same. Other
-// keys may be records of finished work, so no process waits for them, although
-// those with a shorter TTL expire in the meantime.
+// A TTL counts as a lease if the dead process has set it, it has at most 15
+// minutes left, and its key is a lock or a claim:
+//
+//   - A lock is a key that your code deletes.
+//   - A claim is a key whose TTL the same process replaces with a longer one or
+//     none, as when "processing" becomes "done". Its first TTL must be the same
+//     in every run.
+//
+// Any other key may be a record of finished work, so no process waits for it.
+// It still expires in the meantime if its TTL is shorter than the lease.
+//
+// Explore learns which keys are locks from the first run that shows one without
+// a fault or a pause, and likewise for claims. It also recognizes such a key if
+// its name contains a UUID, or at least 20 random characters in base 16, 32 or
+// 64. Keys that differ only in that part count as the same if their TTLs are
+// equal.
 //
 // A process that has already begun, for example with a sleep, can't start
 // later. If the holder sleeps before it crashes, the others have begun by then
@@ -88,8 +95,9 @@
 //
 // Explore can therefore miss a crash bug, for example if a lock is left to
 // expire. So also write a test with a retry of its own: let the second process
-// sleep for longer than the lease, and pass Expiries(0) and Faults(1, Crash).
-// simulations/docs/test-your-code.md has an example.
+// sleep for longer than the work plus the lease, and pass Expiries(0),
+// Preemptions(0) and Faults(1, Crash, NetworkError). That also tests a retry
+// after a failed call. simulations/docs/test-your-code.md has an example.
 //
 // A paused process can also resume whenever another process wakes up, for up to
 // 200 wake-ups. Polling is an exception. A process is polling if it repeats a

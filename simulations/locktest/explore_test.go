@@ -30,7 +30,7 @@ func TestExploreInAnotherModule(t *testing.T) {
 		"cannot explore this test: the options Expiries, Faults and Preemptions must not be negative",
 		"pass run instead of t",
 		"--- PASS: TestRecommended/use-plain", "--- FAIL: TestRecommended/lease-plain", "--- FAIL: TestRecommended/faults-plain",
-		"--- PASS: TestRecommended/crash-plain", "--- PASS: TestRecommended/crash-guarded", "--- PASS: TestRetryAfterCrash ",
+		"--- PASS: TestRecommended/crash-plain", "--- PASS: TestRecommended/crash-guarded",
 		"--- PASS: TestSlowWork/together", "--- FAIL: TestSlowWork/late",
 		"--- PASS: TestRecommended/use-guarded", "--- PASS: TestRecommended/lease-guarded", "--- PASS: TestRecommended/faults-guarded",
 	} {

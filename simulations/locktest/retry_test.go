@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,11 +12,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/support/testlevel"
+	renewal "redislocklab/stage5_renewal"
 )
 
-// These tests are about the manual's crash test with a retry of its own.
+// These tests are about the manual's test with a retry of its own.
 
-var retryTest = []Option{Expiries(0), Faults(1, Crash)}
+var retryTest = []Option{Expiries(0), Preemptions(0), Faults(1, Crash, NetworkError)}
 
 // retriedAfter asserts that the work is done exactly once. If it is idempotent, doing it again has no effect.
 func retriedAfter(delay time.Duration, isIdempotent bool, handle handler) func(*Run) {
@@ -72,17 +74,42 @@ func TestLongSleepNeedsTimeLimit(t *testing.T) {
 	require.Empty(t, failure(limit+time.Second, TimeLimit(2*limit)))
 }
 
-// The printed test stays as it is, and only Buy changes.
-func TestPrintedRetryFailsForSETNXThenEXPIRE(t *testing.T) {
+// A watchdog keeps the lock while the work lasts. After a crash, the lock then stays for one more lease.
+func TestRetrySleepsForTheWorkPlusTheLease(t *testing.T) {
+	const duration, lease = 20 * time.Second, 10 * time.Second
+	slow := func(ctx context.Context, client *redis.Client, _ string, work func()) {
+		_ = renewal.WithLock(ctx, client, "job", lease, time.Second, func(context.Context) error {
+			time.Sleep(duration)
+			work()
+			return nil
+		})
+	}
+	failure := func(delay time.Duration) string {
+		return resultOf(t, retriedAfter(delay, true, slow), retryTest...).Failure
+	}
+	require.Contains(t, failure(lease+time.Second), "done 0 times")
+	require.Contains(t, failure(duration+time.Second), "done 0 times")
+	require.Empty(t, failure(duration+lease+time.Second))
+}
+
+// The printed test stays as it is, except that the database and then Buy are replaced.
+func TestPrintedRetry(t *testing.T) {
 	testlevel.Long(t)
 	run := newModule(t, "tickets")
 	folder := filepath.Dir(run("go", "env", "GOMOD"))
-	buy, err := os.ReadFile("testdata/setnx_expire/shop.go")
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(folder, "shop.go"), buy, 0o600))
+	install := func(source, name string, edits ...string) {
+		text, err := os.ReadFile(source)
+		require.NoError(t, err)
+		edited := strings.NewReplacer(edits...).Replace(string(text))
+		require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(edited), 0o600))
+	}
+	retry := func() string { return run("go", "test", "-v", "-run", "^TestRetryAfterCrashOrError$") }
 
-	output := run("go", "test", "-run", "^TestRetryAfterCrash$")
-	require.Contains(t, output, "--- FAIL: TestRetryAfterCrash")
-	require.Contains(t, output, "a run fails if a process crashes")
-	require.Regexp(t, `actual *: 0`, output)
+	require.Regexp(t, `(?s)actual *: 2.*--- FAIL: TestRetryAfterCrashOrError`, retry(), "the retry buys a second ticket")
+
+	install("testdata/tickets/with_options_test.go", "with_options_test.go", "newFakeDatabase(2)", "newGuardedDatabase(2)")
+	require.Regexp(t, `(?s)runs pass.*crash.*failed call.*--- PASS: TestRetryAfterCrashOrError`, retry())
+
+	install("testdata/setnx_expire/shop.go", "shop.go")
+	require.Regexp(t, `(?s)actual *: 0.*--- FAIL: TestRetryAfterCrashOrError`, retry(), "the lock never expires")
 }

@@ -2,6 +2,7 @@ package shop
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"github.com/redis/go-redis/v9"
@@ -15,15 +16,19 @@ type Database interface {
 	Sell(ctx context.Context, buyer string) error
 }
 
-// Buy sells a ticket if one is left.
+// Buy sells a ticket if one is left. It returns nil only if the sale has succeeded.
 func Buy(ctx context.Context, client *redis.Client, db Database, buyer string) error {
 	lock := lua.New(client, "stock")
-	if taken, err := lock.TryLock(ctx, 10*time.Second); !taken {
+	taken, err := lock.TryLock(ctx, 10*time.Second)
+	if err != nil {
 		return err
+	}
+	if !taken {
+		return errors.New("busy, try again")
 	}
 	defer lock.Unlock(ctx)
 	if db.Stock(ctx) > 0 {
 		return db.Sell(ctx, buyer)
 	}
-	return nil
+	return errors.New("sold out")
 }

@@ -13,18 +13,49 @@ import (
 	"redislocklab/simulations/locktest"
 )
 
-// guardedDatabase checks the stock in the same step as the sale.
-type guardedDatabase struct{ *fakeDatabase }
+// guardedDatabase sells each buyer at most one ticket, and checks the stock in the same step as the sale.
+type guardedDatabase struct {
+	*fakeDatabase
+	served map[string]bool
+}
+
+func newGuardedDatabase(stock int) guardedDatabase {
+	return guardedDatabase{newFakeDatabase(stock), map[string]bool{}}
+}
 
 func (db guardedDatabase) Sell(ctx context.Context, buyer string) error {
 	return locktest.Call(ctx, "sell to "+buyer, func() error {
+		if db.served[buyer] {
+			return nil
+		}
 		if db.stock == 0 {
 			return errors.New("sold out")
 		}
+		db.served[buyer] = true
 		db.stock--
 		db.sold++
 		return nil
 	}, nil)
+}
+
+type database interface {
+	shop.Database
+	Sold() int
+}
+
+// sellLastTicket is TestLastTicket, but also checks what Buy returns.
+func sellLastTicket(run *locktest.Run, db database) {
+	successes := 0
+	for _, buyer := range []string{"a", "b"} {
+		run.Process(func(ctx context.Context, client *redis.Client) {
+			if shop.Buy(ctx, client, db, buyer) == nil {
+				successes++
+			}
+		})
+	}
+	run.Wait()
+	require.LessOrEqual(run, db.Sold(), 1)
+	require.LessOrEqual(run, successes, db.Sold(), "Buy reported success without a sale")
 }
 
 // These are the sets of options that test-your-code.md recommends.
@@ -33,23 +64,18 @@ func TestRecommended(t *testing.T) {
 	faults := locktest.Faults(1, locktest.NetworkError)
 	crash := locktest.Faults(1, locktest.Crash)
 	for name, options := range map[string][]locktest.Option{"use": {slow}, "lease": nil, "faults": {slow, faults}, "crash": {slow, crash}} {
-		t.Run(name+"-plain", func(t *testing.T) { locktest.Explore(t, atMostOne, options...) })
+		t.Run(name+"-plain", func(t *testing.T) {
+			locktest.Explore(t, func(run *locktest.Run) { sellLastTicket(run, newFakeDatabase(1)) }, options...)
+		})
 		t.Run(name+"-guarded", func(t *testing.T) {
-			locktest.Explore(t, func(run *locktest.Run) {
-				db := guardedDatabase{newFakeDatabase(1)}
-				for range 2 {
-					run.Process(func(ctx context.Context, client *redis.Client) { shop.Buy(ctx, client, db, "a") })
-				}
-				run.Wait()
-				require.LessOrEqual(run, db.Sold(), 1)
-			}, options...)
+			locktest.Explore(t, func(run *locktest.Run) { sellLastTicket(run, newGuardedDatabase(1)) }, options...)
 		})
 	}
 }
 
-func TestRetryAfterCrash(t *testing.T) {
+func TestRetryAfterCrashOrError(t *testing.T) {
 	locktest.Explore(t, func(run *locktest.Run) {
-		db := newFakeDatabase(1)
+		db := newFakeDatabase(2) // enough for a second sale
 		for _, delay := range []time.Duration{0, time.Minute} {
 			run.Process(func(ctx context.Context, client *redis.Client) {
 				time.Sleep(delay) // the second process is the retry
@@ -58,7 +84,8 @@ func TestRetryAfterCrash(t *testing.T) {
 		}
 		run.Wait()
 		require.Equal(run, 1, db.Sold())
-	}, locktest.Expiries(0), locktest.Faults(1, locktest.Crash))
+	}, locktest.Expiries(0), locktest.Preemptions(0),
+		locktest.Faults(1, locktest.Crash, locktest.NetworkError))
 }
 
 // The work outlasts the lease. Only a buyer who comes after the lease has ended shows that.
