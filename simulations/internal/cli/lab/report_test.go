@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -168,4 +169,30 @@ func TestPageSaysWhatEachSearchChecked(t *testing.T) {
 	require.NotContains(t, page.String(), "search covered")
 	require.Regexp(t, `>owner-only, no-orphan, in `+first.String()+`<.*5 schedules, no violation`, page.String())
 	require.Regexp(t, `>no-orphan, in `+second.String()+`<.*stopped early, after 7 schedules`, page.String())
+}
+
+// Some races find out only while they run that they don't apply, so they have a trace.
+func TestRaceThatDoesNotApplyIsADashWithItsReason(t *testing.T) {
+	var judged findings.Judged
+	runner := races.NewSimulation(simulations.Stages()[1], races.Traits{})
+	for _, race := range races.All() {
+		judged.Findings = append(judged.Findings, findings.Finding{Race: race.Name}.With(runner.Play(t, race)))
+	}
+	lock := userlock.Lock{Folder: "mine"}
+	page := newLab(t).lockPage(lock, lock.Conclude(judged))
+	var written strings.Builder
+	require.NoError(t, page.Write(&written))
+	text, begun := html.UnescapeString(written.String()), 0
+	for _, run := range slices.Concat(page.Tables[0].Rows...) {
+		if run.Verdict != verdict.NotOffered {
+			continue
+		}
+		require.NotEmpty(t, run.Reason, run.Address())
+		require.False(t, strings.Contains(text, run.Address()), "%s has a link or a run", run.Address())
+		require.True(t, strings.Contains(text, `<td title="`+run.Reason+`">–`), "%s is no plain dash", run.Address())
+		note := regexp.MustCompile(`>A dash in [^<:]*\b` + run.Race + `\b[^<:]*: ` + regexp.QuoteMeta(run.Reason) + `\.</p>`)
+		require.True(t, note.MatchString(text), "%s has no reason below the table", run.Address())
+		begun += min(len(run.Trace), 1)
+	}
+	require.Positive(t, begun)
 }

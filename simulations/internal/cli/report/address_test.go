@@ -12,6 +12,7 @@ import (
 
 	"redislocklab/simulations"
 	"redislocklab/simulations/internal/cli/report"
+	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/locks"
 )
@@ -228,4 +229,13 @@ func TestAddressesOfChangedRunsOpen(t *testing.T) {
 	require.Empty(t, page.Note)
 	require.Contains(t, page.Status, "Step 4 of 9.")
 	require.Empty(t, c.console)
+}
+
+func TestAddressOfARaceThatAppliesToNoLock(t *testing.T) {
+	c, page := startChromium(t), userPage(t)
+	skipped := page.Tables[0].Rows[0][0]
+	skipped.Race, skipped.Verdict, skipped.Reason = "reentry-pause", verdict.NotOffered, "the lock is not reentrant"
+	page.Tables[0].Rows = append(page.Tables[0].Rows, []report.Run{skipped})
+	c.open(write(t, page), skipped.Address())
+	require.Contains(t, run[string](c, `byID('error').textContent`), "reentry-pause does not apply to "+skipped.Lock)
 }

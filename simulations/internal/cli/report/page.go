@@ -18,7 +18,9 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strings"
 
+	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/picture"
 )
@@ -46,6 +48,25 @@ type Table struct {
 	Rows  [][]Run
 
 	note string // a paragraph below the title
+}
+
+// Inapplicable explains the table's dashes, with one sentence for each reason.
+func (t Table) Inapplicable() (sentences []string) {
+	var reasons []string
+	races := map[string][]string{}
+	for _, r := range slices.Concat(t.Rows...) {
+		if r.Verdict != verdict.NotOffered || slices.Contains(races[r.Reason], r.Race) {
+			continue
+		}
+		if races[r.Reason] == nil {
+			reasons = append(reasons, r.Reason)
+		}
+		races[r.Reason] = append(races[r.Reason], r.Race)
+	}
+	for _, reason := range reasons {
+		sentences = append(sentences, i18n.Sprintf("A dash in %s: %s.", strings.Join(races[reason], ", "), reason))
+	}
+	return sentences
 }
 
 var (

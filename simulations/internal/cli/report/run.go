@@ -39,9 +39,10 @@ type Run struct {
 	NotPromised bool // the lock does not promise what the race tests
 }
 
-// Drawn reports whether the run has something to draw. A lock that cannot be judged has no complete run.
+// Drawn reports whether the run has something to draw. A lock that cannot be judged has no complete run, and neither has
+// a race that doesn't apply, even if it began before that became clear.
 func (s Run) Drawn() bool {
-	return len(s.Trace) > 0 && s.Verdict != verdict.NotJudged
+	return len(s.Trace) > 0 && s.Verdict != verdict.NotJudged && s.Verdict != verdict.NotOffered
 }
 
 // Address returns the fragment of the page's URL that opens the run: "race=gc-pause&lock=stage2_owner_token".

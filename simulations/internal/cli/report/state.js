@@ -103,6 +103,9 @@ function findSubstitute(schedule, lock) {
   return found.some(run => run.schedule === schedule) ? undefined : found[0];
 }
 
+// hasRow reports whether a table lists the race. One that applies to none of the locks has a row but no run.
+const hasRow = race => [...document.querySelectorAll('#races .verdicts tbody th')].some(name => name.textContent === race);
+
 // findRun returns the run of a race or of a schedule on a lock, or throws an error.
 function findRun(race, schedule, lock) {
   const candidates = runs.filter(run => schedule === undefined ? run.race === race : run.schedule === schedule);
@@ -111,7 +114,8 @@ function findRun(race, schedule, lock) {
   if (race === undefined && schedule === undefined) throw Error(localize('it contains neither a race nor a schedule'));
   if (lock === undefined) throw Error(localize('it contains no lock'));
   if (!runs.some(run => run.lock === lock)) throw Error(localize('this report has no lock “%s”', lock));
-  if (race !== undefined) throw Error(candidates.length ? localize('%s does not apply to %s', race, lock) : localize('this report has no race “%s”', race));
+  if (hasRow(race)) throw Error(localize('%s does not apply to %s', race, lock));
+  if (race !== undefined) throw Error(localize('this report has no race “%s”', race));
   if (!canAddSchedules) throw Error(localize('this report has no schedule “%s” for %s', schedule, lock));
   if (!isSchedule(schedule)) throw Error(localize('“%s” is not a schedule', schedule));
   throw Error(localize('“%[1]s” on %[2]s is not in this report; to add it, run make report STAGE=%[2]s SCHEDULE=%[1]s', schedule, lock));
