@@ -106,6 +106,8 @@ func request(s drawing.Step) string {
 	switch {
 	case s.Kind == trace.Stepped || s.Command.Name == "":
 		return i18n.Sprintf("%s takes the step “%s”", s.Actor, s.Action)
+	case s.Kind == trace.Published: // it is part of the previous command, so no other step can come in between
+		return i18n.Sprintf("%s's script also publishes a message (%s)", s.Actor, strings.TrimSuffix(s.Action, " @"+s.Node))
 	case s.Delay > 0:
 		return i18n.Sprintf("%s receives %s, which %s sent at %s",
 			strings.TrimSpace("Redis "+s.Node), strings.TrimSuffix(s.Action, " @"+s.Node), s.Actor, trace.Seconds(s.At-s.Delay))
