@@ -25,7 +25,7 @@ func (e Exercise) Reset(root string) (kept []string, err error) {
 }
 
 // resetSteps returns the writes of a reset. A file is replaced or removed only after its backup is complete, and a
-// replacement is atomic. The steps call keep with the name of each backup.
+// replacement is atomic. A starter or an empty added file needs no backup. The steps call keep with the name of each backup.
 func (e Exercise) resetSteps(root string, keep func(backup string)) (steps []func() error, err error) {
 	starter, err := e.Starter(root)
 	if err != nil {
@@ -53,7 +53,7 @@ func (e Exercise) resetSteps(root string, keep func(backup string)) (steps []fun
 	}
 	// Added files go first, because on Windows and macOS, the reader's Lock.go is also the starter's lock.go.
 	for _, name := range slices.Sorted(maps.Keys(current)) {
-		if _, inStarter := starter[name]; !inStarter && isReaders(name, current[name]) {
+		if _, inStarter := starter[name]; !inStarter {
 			steps = append(steps, backUp(name), func() error { return unlessMissing(os.Remove(e.path(root, name))) })
 		}
 	}

@@ -143,3 +143,24 @@ func TestResetChangesNothingWithoutABackup(t *testing.T) {
 	require.Empty(t, kept)
 	require.Equal(t, own, filesOf(t, e, root))
 }
+
+// Carry refuses an exercise with an added file and suggests a reset, so no such file may survive one.
+func TestResetRemovesEveryAddedFile(t *testing.T) {
+	for _, name := range []string{"token.go", "release.lua"} {
+		for _, text := range []string{"", "\ufeff", "\xff\xfe", "\r\n", "mine\n"} {
+			e, root := edited(t, findings.Files{"lock.go": []byte("// starter\n"), name: []byte(text)})
+			kept, err := e.Reset(root)
+			require.NoError(t, err)
+			require.NoFileExists(t, e.path(root, name), "%q", text)
+			changed, err := e.Changed(root)
+			require.NoError(t, err)
+			require.False(t, changed, "%s with %q", name, text)
+			switch text {
+			case "":
+				require.Empty(t, kept, name)
+			case "mine\n":
+				require.Equal(t, []string{"/" + name + ".yours1"}, kept)
+			}
+		}
+	}
+}
