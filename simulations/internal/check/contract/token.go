@@ -56,7 +56,8 @@ func (rt *ruleTest) newToken() {
 	if !rt.hasNoToken {
 		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), i18n.Text("two different tokens"),
 			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
-		rt.check(len(second) >= trace.MinTokenLength, i18n.Mark("length of the token"), i18n.Text("enough characters to be unique"), second)
+		rt.check(len(second) >= trace.MinTokenLength, i18n.Mark("owner token"),
+			i18n.Text("a random token, such as rand.Text() from crypto/rand"), second)
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
 		rt.check(other != first, i18n.Mark("first tokens of two processes"), i18n.Text("two different tokens"),
 			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))

@@ -172,6 +172,11 @@ var answers = []answer{
 		{"const constantToken = \"unique\"", "var constantToken = strconv.Itoa(os.Getpid())"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"os\"\n\t\"strconv\"\n"},
 	}},
+	{exercise: 7, name: "the process ID and a counter", breaks: "the contract", story: "rand.Text()", edits: []edit{
+		{"const constantToken = \"unique\"", "var count int"},
+		{"token := constantToken", "count++\n\ttoken := fmt.Sprintf(\"%d-%d\", os.Getpid(), count)"},
+		{"\t\"context\"\n", "\t\"context\"\n\t\"fmt\"\n\t\"os\"\n"},
+	}},
 	{exercise: 8, name: "the third hint of 8", edits: []edit{
 		{"\ttoken := rand.Text()\n", "\treturn l.try(ctx, ttl)\n}\n\nfunc (l *Lock) try(ctx context.Context, ttl time.Duration) (bool, error) {\n\ttoken := rand.Text()\n"},
 		{countsSleeps, "hint 0" + poll},
