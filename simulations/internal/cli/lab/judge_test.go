@@ -206,7 +206,7 @@ func TestJudgeResultIsShort(t *testing.T) {
 		for _, judged := range results() {
 			c := lock.Conclude(judged)
 			text := judgeText(lock, c, detail{}, false)
-			require.LessOrEqual(t, strings.Count(text, "\n"), 29, text)
+			require.LessOrEqual(t, strings.Count(text, "\n"), 30, text)
 			for line := range strings.SplitSeq(text, "\n") {
 				require.LessOrEqual(t, drawing.Width(line), markdown.Width, line)
 			}

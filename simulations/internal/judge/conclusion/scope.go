@@ -128,6 +128,7 @@ func (c Conclusion) notTested() (sentences []string) {
 	onlyDelays := len(c.Violations) > 0 && ConsequenceOf(c.Violations[0]) == Delay
 	if c.Verdict == verdict.Holds || onlyDelays { // only these can be mistaken for a promise
 		sentences = append(sentences, i18n.Text("Errors inside a script, and goroutines or threads sharing one lock object."))
+		sentences = append(sentences, c.untestedContexts())
 	}
 	if _, untried := c.sequenceScope(); untried != "" {
 		sentences = append(sentences, untried)
@@ -137,6 +138,16 @@ func (c Conclusion) notTested() (sentences []string) {
 		sentences = append(sentences, i18n.Sprintf("Not run (%s): %s.", strings.Join(names[reason], ", "), reason))
 	}
 	return sentences
+}
+
+// untestedContexts names the calls whose context the judge leaves alone. Only the explorer's waiters pass Unlock a context
+// that is done, and the adapter protocol passes none to a program.
+func (c Conclusion) untestedContexts() string {
+	_, isProgram := commands.CutProgram(c.Argument)
+	if !isProgram && slices.Contains(c.Methods, "Lock") && slices.ContainsFunc(c.Explorations, findings.Finding.HasVerdict) {
+		return i18n.Text("A context that is cancelled or times out during TryLock.")
+	}
+	return i18n.Text("A context that is cancelled or times out during TryLock or before Unlock.")
 }
 
 // excusesTakeover reports whether the lock has passed last-moment although its key can be taken over.

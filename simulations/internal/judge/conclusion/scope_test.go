@@ -13,6 +13,7 @@ import (
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/ui/commands"
 )
 
 func TestReentryIsShownWithEveryVerdict(t *testing.T) {
@@ -36,6 +37,28 @@ func TestDelayNamesSharedObjectsAsNotTested(t *testing.T) {
 	c := Conclusion{Verdict: verdict.Broken, Violations: []findings.Finding{unreleased()}}
 	require.Equal(t, Delay, ConsequenceOf(c.Violations[0]))
 	require.Contains(t, strings.Join(c.notTested(), " "), "sharing one lock object")
+}
+
+func TestAPassNamesTheContextsThatItDidNotCancel(t *testing.T) {
+	plain, waits := []string{"TryLock", "Unlock"}, []string{"TryLock", "Unlock", "Lock"}
+	for name, lock := range map[string]struct {
+		argument    string
+		methods     []string
+		exploration verdict.Verdict
+		triesUnlock bool
+	}{
+		"without Lock":              {"mine", plain, verdict.Holds, false},
+		"with only Context":         {"mine", append(plain, "Context"), verdict.Holds, false},
+		"with Lock":                 {"mine", waits, verdict.Holds, true},
+		"with Lock, on a server":    {"mine", waits, verdict.NotJudged, false},
+		"a program that has a wait": {commands.Program("./mine"), waits, verdict.Holds, false},
+	} {
+		c := Conclusion{Verdict: verdict.Holds, Argument: lock.argument, Judged: findings.Judged{Methods: lock.methods}}
+		c.Explorations = []findings.Finding{{Bounds: &explorer.Bounds{}, Verdict: lock.exploration}}
+		notTested := strings.Join(c.notTested(), " ")
+		require.Contains(t, notTested, "during TryLock", name)
+		require.Equal(t, lock.triesUnlock, !strings.Contains(notTested, "before Unlock"), name)
+	}
 }
 
 // Stage 4 teaches what to do after a lost reply, which is never the cause if the lock can't wait.
