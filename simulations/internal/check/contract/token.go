@@ -57,7 +57,7 @@ func (rt *ruleTest) newToken() {
 		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), i18n.Text("two different tokens"),
 			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
 		rt.check(len(second) >= trace.MinTokenLength, i18n.Mark("owner token"),
-			i18n.Text("a random token, such as rand.Text() from crypto/rand"), second)
+			i18n.Text("a long random token, such as rand.Text() from crypto/rand"), second)
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
 		rt.check(other != first, i18n.Mark("first tokens of two processes"), i18n.Text("two different tokens"),
 			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))

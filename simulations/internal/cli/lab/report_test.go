@@ -171,10 +171,11 @@ func TestPageSaysWhatEachSearchChecked(t *testing.T) {
 	require.Regexp(t, `>no-orphan, in `+second.String()+`<.*stopped early, after 7 schedules`, page.String())
 }
 
-// Some races find out only while they run that they don't apply, so they have a trace.
+// Some races find out only while they run that they don't apply, so they have a trace. Stage 4 can wait, unlike
+// stage 3 in the next column.
 func TestRaceThatDoesNotApplyIsADashWithItsReason(t *testing.T) {
 	var judged findings.Judged
-	runner := races.NewSimulation(simulations.Stages()[1], races.Traits{})
+	runner := races.NewSimulation(simulations.Stages()[3], races.Traits{})
 	for _, race := range races.All() {
 		judged.Findings = append(judged.Findings, findings.Finding{Race: race.Name}.With(runner.Play(t, race)))
 	}
@@ -190,9 +191,10 @@ func TestRaceThatDoesNotApplyIsADashWithItsReason(t *testing.T) {
 		require.NotEmpty(t, run.Reason, run.Address())
 		require.False(t, strings.Contains(text, run.Address()), "%s has a link or a run", run.Address())
 		require.True(t, strings.Contains(text, `<td title="`+run.Reason+`">–`), "%s is no plain dash", run.Address())
-		note := regexp.MustCompile(`>A dash in [^<:]*\b` + run.Race + `\b[^<:]*: ` + regexp.QuoteMeta(run.Reason) + `\.</p>`)
+		note := regexp.MustCompile(`>Not applicable to .*` + run.Lock + `.*` + run.Race + `.*: ` + regexp.QuoteMeta(run.Reason))
 		require.True(t, note.MatchString(text), "%s has no reason below the table", run.Address())
 		begun += min(len(run.Trace), 1)
 	}
 	require.Positive(t, begun)
+	require.Regexp(t, `^Not applicable to stage3_lua \(handoff`, page.Tables[0].Inapplicable()[0])
 }

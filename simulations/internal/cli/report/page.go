@@ -50,23 +50,31 @@ type Table struct {
 	note string // a paragraph below the title
 }
 
-// Inapplicable explains the table's dashes, with one sentence for each reason.
+// Inapplicable explains the table's dashes, with one sentence for each reason. It names the locks, because a reader would
+// otherwise take a stage's reason for that of their own lock.
 func (t Table) Inapplicable() (sentences []string) {
 	var reasons []string
-	races := map[string][]string{}
+	locks, races := map[string][]string{}, map[string][]string{}
 	for _, r := range slices.Concat(t.Rows...) {
-		if r.Verdict != verdict.NotOffered || slices.Contains(races[r.Reason], r.Race) {
-			continue
+		if r.Verdict == verdict.NotOffered {
+			reasons = appendNew(reasons, r.Reason)
+			locks[r.Reason] = appendNew(locks[r.Reason], r.Lock)
+			races[r.Reason] = appendNew(races[r.Reason], r.Race)
 		}
-		if races[r.Reason] == nil {
-			reasons = append(reasons, r.Reason)
-		}
-		races[r.Reason] = append(races[r.Reason], r.Race)
 	}
 	for _, reason := range reasons {
-		sentences = append(sentences, i18n.Sprintf("A dash in %s: %s.", strings.Join(races[reason], ", "), reason))
+		sentences = append(sentences, i18n.Sprintf("Not applicable to %s (%s): %s.",
+			strings.Join(locks[reason], ", "), strings.Join(races[reason], ", "), reason))
 	}
 	return sentences
+}
+
+// appendNew appends a name unless the list already has it.
+func appendNew(names []string, name string) []string {
+	if slices.Contains(names, name) {
+		return names
+	}
+	return append(names, name)
 }
 
 var (
