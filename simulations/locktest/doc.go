@@ -80,13 +80,12 @@
 //     in every run.
 //
 // Any other key may be a record of finished work, so no process waits for it.
-// It still expires in the meantime if its TTL is shorter than the lease.
+// If its TTL is shorter, it still expires while a process waits for a lease.
 //
 // Explore learns which keys are locks from the first run that shows one without
-// a fault or a pause, and likewise for claims. It also recognizes such a key if
-// its name contains a UUID, or at least 20 random characters in base 16, 32 or
-// 64. Keys that differ only in that part count as the same if their TTLs are
-// equal.
+// a fault or a pause, and likewise for claims. The name may differ from run to
+// run by a UUID, or by at least 20 random characters in base 16, 32 or 64. Keys
+// that differ only in that part count as the same if their TTLs are equal.
 //
 // A process that has already begun, for example with a sleep, can't start
 // later. If the holder sleeps before it crashes, the others have begun by then

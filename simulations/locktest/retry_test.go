@@ -111,5 +111,7 @@ func TestPrintedRetry(t *testing.T) {
 	require.Regexp(t, `(?s)runs pass.*crash.*failed call.*--- PASS: TestRetryAfterCrashOrError`, retry())
 
 	install("testdata/setnx_expire/shop.go", "shop.go")
-	require.Regexp(t, `(?s)actual *: 0.*--- FAIL: TestRetryAfterCrashOrError`, retry(), "the lock never expires")
+	output := retry()
+	require.Regexp(t, `(?s)actual *: 0.*--- FAIL: TestRetryAfterCrashOrError`, output)
+	require.Regexp(t, `A crashes\s+60s +B SET lock a nx -> nil`, output, "the lock never expires")
 }

@@ -64,13 +64,13 @@
 //     select.
 //   - Lock may wait past its deadline for the reply to its last command, as long as it then gives up instead of reporting
 //     success. Exercise 8 requires Lock to return on time.
-//   - No check that affects the verdict cancels TryLock's context during an attempt, or lets its deadline pass then. A lock
-//     that abandons such an attempt and leaves its key or its watchdog behind can therefore pass. For a lock in Go with Lock,
-//     two conventions try this, so read the rules that the result lists. If TryLock waits for a busy lock, its deadline
-//     passes only between two attempts.
-//   - An Unlock whose context is already done affects the verdict only in the explorer, and only for a lock in Go with Lock.
-//     Any other lock can pass although such an Unlock leaves its key or its watchdog behind. A program never gets a
-//     cancelled context in "try" or "unlock", because the protocol passes none.
+//   - A pass doesn't cover a context that is cancelled or times out during an attempt of TryLock, so a lock that abandons
+//     such an attempt and leaves its key or its watchdog behind can pass. If TryLock waits for a busy lock, the judge lets
+//     its deadline pass, but only between two attempts.
+//   - A pass covers an Unlock whose context is already done only for a lock in Go with Lock, and only if the explorer has
+//     run. Any other lock can pass although such an Unlock leaves its key or its watchdog behind.
+//   - For a lock in Go, some conventions do cancel these contexts, but they change the verdict only if the lock panics.
+//     SHOW=all RULES=all shows their results. The protocol passes no context to a program's "try" and "unlock".
 //   - A lock without Context may let its lease expire after a fault, so it passes even if its watchdog gives up after one
 //     failed renewal. No watchdog may release the lock before it has reported the loss. The race renewal-gives-up checks
 //     that by losing a renewal and every repetition of it, but it misses a release in the last fifth of the lease. A renewal
