@@ -15,6 +15,7 @@ import (
 	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/userlock"
+	"redislocklab/simulations/internal/model/cause"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/ui/commands"
@@ -161,6 +162,8 @@ func (r lockReport) raceTable(l *Lab) report.Table {
 			onServer := findings.Finding{Race: f.Race, OnServer: true, Verdict: verdict.NotOffered, Reason: i18n.Text("the race is only simulated")}
 			if i := slices.IndexFunc(r.ServerRaces, func(other findings.Finding) bool { return other.Race == f.Race }); i >= 0 {
 				onServer = r.ServerRaces[i]
+			} else if f.Verdict == verdict.NotOffered && f.Cause != cause.RunsInRealTime { // it has not been simulated either
+				onServer.Reason = f.Reason
 			}
 			row = append(row, r.run(onServer))
 		}

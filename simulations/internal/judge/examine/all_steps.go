@@ -27,7 +27,7 @@ func (s *session) allSteps() (steps []step) {
 	}
 	for _, race := range races.All() {
 		if s.kind.needsRealTime(race) {
-			steps = append(steps, notSimulated(race))
+			steps = append(steps, s.notSimulated(race))
 		} else {
 			steps = append(steps, s.raceStep(race.Name))
 		}

@@ -3,6 +3,7 @@ package examine_test
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -118,6 +119,8 @@ func TestProgramThatRenews(t *testing.T) {
 	require.Equal(t, verdict.Broken, c.Verdict, c.Reason) // GET, compare, DEL
 	for _, f := range c.Races {
 		require.Equal(t, verdict.NotOffered, f.Verdict, f.Race)
+		ranInRealTime := slices.ContainsFunc(c.ServerRaces, func(other findings.Finding) bool { return other.Race == f.Race })
+		require.Equal(t, ranInRealTime, f.Cause == cause.RunsInRealTime, "%s: %s", f.Race, f.Reason)
 	}
 	verdicts := map[string]verdict.Verdict{}
 	for _, f := range c.ServerRaces {
