@@ -171,6 +171,25 @@ func TestPageSaysWhatEachSearchChecked(t *testing.T) {
 	require.Regexp(t, `>no-orphan, in `+second.String()+`<.*stopped early, after 7 schedules`, page.String())
 }
 
+// No lock prevents two holders just after Redis has lost the key.
+func TestPassOfKeyLostClaimsNoExclusion(t *testing.T) {
+	runner := races.NewSimulation(simulations.Stages()[4], races.Traits{Renews: []string{"TryLock"}, Notifies: true})
+	passed := findings.Finding{Race: races.KeyLost.Name}.With(runner.Play(t, races.KeyLost))
+	lock := userlock.Lock{Folder: "mine"}
+	c := lock.Conclude(findings.Judged{Findings: []findings.Finding{passed}})
+	require.Equal(t, verdict.Holds, c.Verdict)
+
+	var page, json strings.Builder
+	require.NoError(t, newLab(t).lockPage(lock, c).Write(&page))
+	require.NoError(t, writeJSON(&json, lock, c))
+	for _, output := range []string{judgeText(lock, c, detail{steps: true}, false), json.String(), page.String()} {
+		words := strings.Join(strings.Fields(output), " ")
+		require.False(t, strings.Contains(words, "before another process can acquire"))
+		require.True(t, strings.Contains(words, "there can be two holders until the first is told"))
+	}
+	require.True(t, strings.Contains(page.String(), "the holder is told within one and a half leases"))
+}
+
 // Some races find out only while they run that they don't apply, so they have a trace. Stage 4 can wait, unlike
 // stage 3 in the next column.
 func TestRaceThatDoesNotApplyIsADashWithItsReason(t *testing.T) {

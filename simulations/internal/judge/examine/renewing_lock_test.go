@@ -184,6 +184,9 @@ func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time
 			if err != nil {
 				l.fallBack(ctx, token, ttl)
 			}
+			if l.bug == "ignores a refused renewal" {
+				renewed = err == nil
+			}
 			if !renewed {
 				l.renewalFailed.Store(true)
 				return

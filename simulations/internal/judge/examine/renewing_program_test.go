@@ -175,6 +175,23 @@ func TestProgramMustNotFreeTheLockSilently(t *testing.T) {
 	}
 }
 
+func TestProgramMustNoticeALostKey(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	for bug, want := range map[string]verdict.Verdict{"": verdict.Holds, "ignores a refused renewal": verdict.Broken} {
+		t.Run(bug, func(t *testing.T) {
+			t.Parallel()
+			lock := renewingProgram(t, "OFFERS=lost", bug)
+			lock.Race = races.KeyLost.Name
+			c := concludeLock(t, lock)
+			c.Last().Run.Require(t, want, oracle.Told)
+			require.Equal(t, want, c.Verdict)
+			require.Regexp(t, `(?s)Redis loses the key.* -> 0 `, c.Last().Story)
+			require.Equal(t, want == verdict.Broken, strings.Contains(adviceOf(c), `tell the holder through "lost"`))
+		})
+	}
+}
+
 // If the judge asked while it looks for a watchdog, one answer would last for longer than that whole trial.
 func TestSlowAnswerHidesNoWatchdog(t *testing.T) {
 	testlevel.Long(t)

@@ -21,6 +21,7 @@ const (
 	countFromTheSend = "Count from just before you sent the acquisition or the last successful renewal"
 	doNotWait        = "a separate timer that doesn't wait for the renewal, or for a mutex that the renewal holds"
 	blamesTheReply   = "A timer that starts at the reply is too late"
+	resetsTimer      = "Reset the timer only if the renewal's reply says that the key still had your token"
 	slowReplies      = "each request and each reply takes"
 )
 
@@ -72,7 +73,7 @@ func TestFollowingTheAdviceAboutATimer(t *testing.T) {
 			shown := c.Violations[slices.Index(c.Broken, oracle.Told)]
 			require.Equal(t, test.explored, shown.Race != test.race, shown.Story)
 			advice := adviceOf(c)
-			for _, part := range []string{"In the race " + test.race, doNotWait, countFromTheSend, "after 90 percent of the lease"} {
+			for _, part := range []string{"In the race " + test.race, doNotWait, countFromTheSend, "after 90 percent", resetsTimer} {
 				require.Equal(t, 1, strings.Count(advice, part), advice)
 			}
 			require.Equal(t, test.race != hangs, strings.Contains(advice, blamesTheReply), advice)

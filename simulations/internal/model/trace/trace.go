@@ -83,6 +83,7 @@ const (
 	FailedOver   Kind = "failed over"   // Node, to its replica
 	NodeCrashed  Kind = "node crashed"  // Node refuses connections
 	NodeRestarts Kind = "node restarts" // without data
+	KeyLost      Kind = "key lost"      // Redis no longer has the lock's key, although its lease has not expired
 	ClockJumped  Kind = "clock jumped"  // that of Node, by Jump
 	Stepped      Kind = "step"          // of an application: Call describes it, and Command.Reply its result
 	KeyExpired   Kind = "key expired"   // in the run of an application; Call is the key

@@ -148,6 +148,9 @@ func (s *Server) Restart() {
 // JumpClock moves the clock of the server forward by d.
 func (s *Server) JumpClock(d time.Duration) { s.FastForward(d) }
 
+// LoseKey deletes one key.
+func (s *Server) LoseKey(key string) { s.Del(key) }
+
 // Clone returns a new server with the same data. It has no clients.
 func (s *Server) Clone() world.Redis {
 	other := New()

@@ -127,6 +127,24 @@ func (o *Oracle) ServerFault(nth int, what trace.Event) {
 	o.Observe(nil)
 }
 
+// KeyLost records that the servers have lost the lock's key. Unlike ServerFault, it leaves the owner time to notice that:
+// see MustKnowOfLostKey.
+func (o *Oracle) KeyLost() {
+	for _, n := range o.nodes {
+		n.restore(n.read(o.key))
+	}
+	o.updateOwner()
+	o.Record(nil, trace.Event{Kind: trace.KeyLost})
+}
+
+// MustKnowOfLostKey reports that the promise told is broken if h still works beside the next holder, long after KeyLost.
+func (o *Oracle) MustKnowOfLostKey(h *Holder) {
+	if h.Inside {
+		loss := 1 + slices.IndexFunc(o.trace, func(e trace.Event) bool { return e.Kind == trace.KeyLost })
+		o.violate(Told, trace.Overlap, h, loss, i18n.Sprintf("%s lost the lock but was not told", h.Name))
+	}
+}
+
 // updateOwner finds the process that owns the key on most servers. If it did not own the lock before,
 // a new epoch begins.
 func (o *Oracle) updateOwner() {

@@ -66,10 +66,12 @@ func (i Invariant) Meaning() string {
 }
 
 // MeaningIn is the part of Meaning that a run tests. For NoOrphan, that depends on whether a process has left its lock
-// behind, and on whether a command got no reply.
+// behind, and on whether a command got no reply. No lock can keep all of Told if Redis loses its key.
 func (i Invariant) MeaningIn(run trace.Trace) string {
 	unanswered := func(e trace.Event) bool { return faults.EventOf(e.Kind).Unanswered }
 	switch {
+	case i == Told && run.Has(trace.KeyLost):
+		return i18n.Text("if Redis loses the key, the holder is told within one and a half leases. Until then, there can be two holders.")
 	case i != NoOrphan:
 		return i.Meaning()
 	case leavesLockBehind(run):

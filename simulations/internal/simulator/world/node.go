@@ -30,6 +30,7 @@ type Redis interface {
 	Crash()
 	Restart()
 	JumpClock(d time.Duration)
+	LoseKey(key string)
 	Close()
 }
 
@@ -59,6 +60,15 @@ func (n *Node) Restart() { n.applyFault(trace.Event{Kind: trace.NodeRestarts}, n
 // JumpClock moves the clock of the server ahead by d.
 func (n *Node) JumpClock(d time.Duration) {
 	n.applyFault(trace.Event{Kind: trace.ClockJumped, Jump: d}, func() { n.Redis.JumpClock(n.world.clock.Scaled(d)) })
+}
+
+// LoseKey deletes the lock's key on every server. Connections and all other keys stay, so the servers may be the user's own.
+func (w *World) LoseKey() {
+	w.oracle.Observe(nil)
+	for _, n := range w.Redis {
+		n.LoseKey(w.lockKey)
+	}
+	w.oracle.KeyLost()
 }
 
 // applyFault changes the server, and has the oracle check what that leaves of the lock.
