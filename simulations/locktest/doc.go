@@ -96,7 +96,9 @@
 // expire. So also write a test with a retry of its own: let the second process
 // sleep for longer than the work plus the lease, and pass Expiries(0),
 // Preemptions(0) and Faults(1, Crash, NetworkError). That also tests a retry
-// after a failed call. simulations/docs/test-your-code.md has an example.
+// after a failed call. simulations/docs/test-your-code.md has an example. Such a
+// test misses a repeat that overlaps with a late write, so write another one,
+// without options, in which both processes start the same request at once.
 //
 // A paused process can also resume whenever another process wakes up, for up to
 // 200 wake-ups. Polling is an exception. A process is polling if it repeats a

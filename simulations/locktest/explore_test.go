@@ -31,6 +31,7 @@ func TestExploreInAnotherModule(t *testing.T) {
 		"pass run instead of t",
 		"--- PASS: TestRecommended/use-plain", "--- FAIL: TestRecommended/lease-plain", "--- FAIL: TestRecommended/faults-plain",
 		"--- PASS: TestRecommended/crash-plain", "--- PASS: TestRecommended/crash-guarded",
+		"--- FAIL: TestDoubleClick/plain", "--- PASS: TestDoubleClick/guarded",
 		"--- PASS: TestSlowWork/together", "--- FAIL: TestSlowWork/late",
 		"--- PASS: TestRecommended/use-guarded", "--- PASS: TestRecommended/lease-guarded", "--- PASS: TestRecommended/faults-guarded",
 	} {

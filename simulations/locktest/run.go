@@ -48,22 +48,39 @@ func (r *Run) FailNow() {
 	runtime.Goexit()
 }
 
-// Step marks an operation on shared data outside Redis, such as a query to a
-// fake database. Before Step returns, other processes may run, a TTL may
-// expire, or the calling process may crash. The code from there to the next
-// step or sleep runs atomically. Step does nothing outside an exploration or
-// during its setup and assertions.
+// Step marks an operation on shared data outside Redis that can't fail. If the
+// operation can return an error, as a query to a database can, use [Call].
+//
+// Before Step returns, other processes may run, a TTL may expire, or the calling
+// process may crash. The code from there to the next step or sleep runs
+// atomically. Step does nothing outside an exploration or during its setup and
+// assertions.
 func Step(ctx context.Context, description string) { appcheck.Step(ctx, description) }
 
 // StepResult shows value in the timeline as the result of the process's last
 // [Step] or [Call]. It does not count as a step.
 func StepResult(ctx context.Context, value any) { appcheck.StepResult(ctx, fmt.Sprint(value)) }
 
-// Call is a [Step] that has an effect on another system, such as a commit or a
-// payment. It calls effect and returns its error. With the [FailedCall] fault,
-// it returns a timeout instead, and the effect may have happened, may never
-// happen, or may happen at a later step. A late effect happens within a minute
-// of sleeping and waiting, and before [Run.Wait] returns.
+// Call is a [Step] that can fail, such as a query, a commit or a payment. It
+// calls effect and returns its error. With the [FailedCall] fault, it returns a
+// timeout instead, and the effect may have happened, may never happen, or may
+// happen at a later step. A late effect happens within a minute of sleeping and
+// waiting, and before [Run.Wait] returns.
+//
+// Wrap every call that can return an error in Call, even a read. Otherwise,
+// Explore never tests how your code handles that error. A read stores its result
+// in a variable:
+//
+//	var stock int
+//	err := locktest.Call(ctx, "read the stock", func() error {
+//		stock = db.stock
+//		return nil
+//	}, nil)
+//	if err != nil {
+//		return 0, err
+//	}
+//	locktest.StepResult(ctx, stock)
+//	return stock, nil
 //
 // If ctx is already done, Call returns ctx's error without calling effect. If
 // ctx is cancelled or its deadline passes while the call is waiting for its

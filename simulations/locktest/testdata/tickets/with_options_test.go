@@ -73,6 +73,27 @@ func TestRecommended(t *testing.T) {
 	}
 }
 
+// The same request arrives twice at once.
+func TestDoubleClick(t *testing.T) {
+	for name, newDatabase := range map[string]func() database{
+		"plain":   func() database { return newFakeDatabase(2) },
+		"guarded": func() database { return newGuardedDatabase(2) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			locktest.Explore(t, func(run *locktest.Run) {
+				db := newDatabase()
+				for _, buyer := range []string{"a", "a"} {
+					run.Process(func(ctx context.Context, client *redis.Client) {
+						shop.Buy(ctx, client, db, buyer)
+					})
+				}
+				run.Wait()
+				require.LessOrEqual(run, db.Sold(), 1)
+			})
+		})
+	}
+}
+
 func TestRetryAfterCrashOrError(t *testing.T) {
 	locktest.Explore(t, func(run *locktest.Run) {
 		db := newFakeDatabase(2) // enough for a second sale
