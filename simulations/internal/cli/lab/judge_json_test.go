@@ -126,7 +126,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 			}
 			require.Contains(t, r.Tested, fmt.Sprintf("%d races.", played))
 			require.NotEmpty(t, r.Rules)
-			require.Equal(t, jsonStep{Race: "handoff", Verdict: "not applicable", Reason: "the lock has no Lock(ctx, ttl)"}, r.Races[3])
+			require.Equal(t, jsonStep{Race: "handoff", Verdict: "not applicable", Reason: verdict.LacksWaiting}, r.Races[3])
 			require.Contains(t, r.Races, jsonStep{Race: "overrun", Verdict: verdict.Broken, Promise: oracle.Exclusion,
 				Text: "A and B are in the critical section at the same time", NotPromised: true})
 		}},

@@ -23,6 +23,7 @@ import (
 	"redislocklab/simulations/internal/judge/userlock"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/i18n"
 	"redislocklab/simulations/internal/support/testlevel"
 	"redislocklab/simulations/internal/ui/commands"
 )
@@ -210,10 +211,16 @@ func TestRaceThatDoesNotApplyIsADashWithItsReason(t *testing.T) {
 		require.NotEmpty(t, run.Reason, run.Address())
 		require.False(t, strings.Contains(text, run.Address()), "%s has a link or a run", run.Address())
 		require.True(t, strings.Contains(text, `<td title="`+run.Reason+`">–`), "%s is no plain dash", run.Address())
-		note := regexp.MustCompile(`>Not applicable to .*` + run.Lock + `.*` + run.Race + `.*: ` + regexp.QuoteMeta(run.Reason))
+		note := regexp.MustCompile(run.Race + `.*: not applicable to .*` + run.Lock + `.*, because ` + regexp.QuoteMeta(run.Reason))
 		require.True(t, note.MatchString(text), "%s has no reason below the table", run.Address())
 		begun += min(len(run.Trace), 1)
 	}
 	require.Positive(t, begun)
-	require.Regexp(t, `^Not applicable to stage3_lua \(handoff`, page.Tables[0].Inapplicable()[0])
+	require.Regexp(t, `^handoff, .*: not applicable to stage3_lua, because the race needs a lock that can wait, .* Lock\(ctx, ttl\)`,
+		page.Tables[0].Inapplicable()[0])
+	require.Contains(t, text, "because the race needs a lock that reports a loss, with a Context() method.")
+
+	t.Cleanup(func() { i18n.Use("") })
+	i18n.Use("zh")
+	require.Regexp(t, `^handoff、[^,]*：不适用于 stage3_lua，`, page.Tables[0].Inapplicable()[0])
 }

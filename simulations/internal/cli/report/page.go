@@ -62,9 +62,10 @@ func (t Table) Inapplicable() (sentences []string) {
 			races[r.Reason] = appendNew(races[r.Reason], r.Race)
 		}
 	}
+	comma := i18n.TextIn("between names", ", ")
 	for _, reason := range reasons {
-		sentences = append(sentences, i18n.Sprintf("Not applicable to %s (%s): %s.",
-			strings.Join(locks[reason], ", "), strings.Join(races[reason], ", "), reason))
+		sentences = append(sentences, i18n.Sprintf("%s: not applicable to %s, because %s.",
+			strings.Join(races[reason], comma), strings.Join(locks[reason], comma), reason))
 	}
 	return sentences
 }

@@ -206,8 +206,8 @@ func (r Report) Require(t *testing.T, want Verdict, about oracle.Invariant) {
 
 // These are the reasons why a race is NotOffered to a lock without one of the optional methods.
 var (
-	LacksWaiting    = i18n.Mark("the lock has no Lock(ctx, ttl)")
-	LacksLossReport = i18n.Mark("the lock has no Context()")
+	LacksWaiting    = i18n.Mark("the race needs a lock that can wait, with a Lock(ctx, ttl) method")
+	LacksLossReport = i18n.Mark("the race needs a lock that reports a loss, with a Context() method")
 )
 
 // RunRace runs a race and reports on it. If the race has a fault that can strike at any command of a call,
