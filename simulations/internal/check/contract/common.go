@@ -24,7 +24,7 @@ var commonContract = []Rule{
 	{"lock twice", i18n.Mark("TryLock on a *Lock that holds the lock returns ErrHeld and sends nothing, and the lock stays held."), Convention, (*ruleTest).alreadyHeld},
 	{"unlock after expiry", i18n.Mark("If the lease has expired, Unlock returns ErrNotHeld. Then the *Lock can acquire the lock again."), Convention, (*ruleTest).expired},
 	{"almost the same token", i18n.Mark("Unlock compares the whole token. If one character differs, it leaves the key alone and returns ErrNotHeld."), Convention, (*ruleTest).wholeToken},
-	{"a new token", i18n.Mark("Every acquisition has a new token, even on the same *Lock."), Convention, (*ruleTest).newToken},
+	{"a new token", i18n.Mark("Every acquisition has a new, random token, even on the same *Lock."), Convention, (*ruleTest).newToken},
 	{"a command sent twice", i18n.Mark("If the client sends a command twice, TryLock recognizes its own token and returns true."), Convention, (*ruleTest).sentTwice},
 	{"a key of another type", i18n.Mark("If the key has another type, TryLock returns an error and does not change the key."), Convention, (*ruleTest).wrongType},
 	{"unlock without a connection", i18n.Mark("If Unlock cannot reach Redis, it returns the error, and the lock still counts as held."), Convention, (*ruleTest).unlockWhileCut},

@@ -54,12 +54,14 @@ func (rt *ruleTest) newToken() {
 		rt.hasNoToken = first == second && rt.nextToken(rt.process()) == second
 	}
 	if !rt.hasNoToken {
-		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), i18n.Text("two different tokens"),
+		random := i18n.Text("two random tokens, such as rand.Text() from crypto/rand") // "different" would invite a counter
+		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), random,
 			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
 		rt.check(len(second) >= trace.MinTokenLength, i18n.Mark("owner token"),
-			i18n.Text("a long random token, such as rand.Text() from crypto/rand"), second)
+			i18n.Text("a long random token, such as rand.Text() from crypto/rand"),
+			i18n.Sprintf("%s. Another process can create the same token: two containers can even have the same process ID", second))
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
-		rt.check(other != first, i18n.Mark("first tokens of two processes"), i18n.Text("two different tokens"),
+		rt.check(other != first, i18n.Mark("first tokens of two processes"), random,
 			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))
 	}
 }
