@@ -68,7 +68,7 @@ func TestReentryMustCheckAndRenewInOneStep(t *testing.T) {
 				c := judgeReentry(t, words, reentry)
 				require.Equal(t, []oracle.Invariant{oracle.OwnerOnly}, c.Broken)
 				require.Equal(t, races.ReentryPause.Name, c.Violations[0].Race)
-				require.Contains(t, conclusion.Remark(c.Violations[0]), "check the owner and renew the lease in one script")
+				require.Contains(t, conclusion.Remark(c.Violations[0]), "check the owner and renew the lease in one atomic step")
 				require.Empty(t, c.Solution(c.Violations[0]), "no stage is reentrant")
 			})
 		}
