@@ -282,5 +282,17 @@ func TestProgressShowsAFigureThatKeepsGrowing(t *testing.T) {
 
 func TestLongReasonKeepsItsPathAndItsCommandWhole(t *testing.T) {
 	path := strings.Repeat("我的 项目/", 10) + "program.go"
-	require.Equal(t, "Copy\n"+path+"\nand run\n\n  make judge\n", longReason("copy `"+path+"` and run `make judge`"))
+	require.Equal(t, "Not judged: copy\n"+path+"\nand run\n\n  make judge\n", longReason("copy `"+path+"` and run `make judge`"))
+}
+
+func TestReasonKeepsTheCaseOfItsFirstWord(t *testing.T) {
+	lock, lab := userlock.Lock{Folder: "mine"}, newLab(t)
+	for _, name := range []string{"simulations/docs", "docs", "lock.go", "école", "我的锁"} {
+		for _, end := range []string{"", "; run `make judge`"} {
+			reason := name + " has no Go files, " + strings.Repeat("and so on ", 8) + end
+			c := lock.Conclude(findings.Judged{Reason: reason})
+			require.Contains(t, judgeText(lock, c, detail{}, false), name+" has no Go files")
+			require.Contains(t, lab.lockPage(lock, c).Summary[0], name+" has no Go files")
+		}
+	}
 }

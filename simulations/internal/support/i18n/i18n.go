@@ -103,7 +103,8 @@ func Message(marked string) string {
 	return marked
 }
 
-// Capitalize begins an English sentence with a capital letter. A Chinese one may begin with a name.
+// Capitalize begins an English sentence with a capital letter. A Chinese one may begin with a name. Don't use it for a text
+// that may begin with a user's path or name.
 func Capitalize(sentence string) string {
 	if Chinese() {
 		return sentence
