@@ -121,6 +121,7 @@ func TestProgramThatRenews(t *testing.T) {
 		require.Equal(t, verdict.NotOffered, f.Verdict, f.Race)
 		ranInRealTime := slices.ContainsFunc(c.ServerRaces, func(other findings.Finding) bool { return other.Race == f.Race })
 		require.Equal(t, ranInRealTime, f.Cause == cause.RunsInRealTime, "%s: %s", f.Race, f.Reason)
+		require.NotRegexp(t, `Context\(|Lock\(`, f.Reason, "a program has no Go methods")
 	}
 	verdicts := map[string]verdict.Verdict{}
 	for _, f := range c.ServerRaces {

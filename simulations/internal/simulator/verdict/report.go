@@ -204,12 +204,6 @@ func (r Report) Require(t *testing.T, want Verdict, about oracle.Invariant) {
 	}
 }
 
-// These are the reasons why a race is NotOffered to a lock without one of the optional methods.
-var (
-	LacksWaiting    = i18n.Mark("the race needs a lock that can wait, with a Lock(ctx, ttl) method")
-	LacksLossReport = i18n.Mark("the race needs a lock that reports a loss, with a Context() method")
-)
-
 // RunRace runs a race and reports on it. If the race has a fault that can strike at any command of a call,
 // there is one run for each command, until a promise breaks. inWorld calls its argument with a new world,
 // and closes that world afterwards.
@@ -226,9 +220,9 @@ func RunRace(s world.Scenario, inWorld func(run func(w *world.World))) Report {
 				case s.Nodes > len(w.Redis):
 					report.Reason = i18n.Sprintf("the race needs %d Redis servers, and the lock uses %d", s.Nodes, len(w.Redis))
 				case s.Renews:
-					report.Reason = i18n.Lookup(LacksLossReport)
+					report.Reason = i18n.Text("the race needs a lock that reports a loss, with a Context() method")
 				default:
-					report.Reason = i18n.Lookup(LacksWaiting)
+					report.Reason = i18n.Text("the race needs a lock that can wait, with a Lock(ctx, ttl) method")
 				}
 			}
 		})
