@@ -186,6 +186,16 @@ func missesLossDuringRenewal(f findings.Finding) bool {
 	return hangs && f.Invariant == oracle.Told && f.HasEvent(trace.Lost) && !f.HasEvent(trace.Told)
 }
 
+// missesLostKey reports whether the holder in key-lost was not told of its loss.
+func missesLostKey(f findings.Finding) bool {
+	return f.Race == races.KeyLost.Name && f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.Overlap
+}
+
+// missesExpiry reports whether a holder was not told in time that its lease had expired.
+func missesExpiry(f findings.Finding) bool {
+	return f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.LossNotReported
+}
+
 // lacksScript reports whether a sequence has emptied the script cache, and the lock has sent no script since it got NOSCRIPT.
 func lacksScript(f findings.Finding) bool {
 	if !f.Sequences || f.Run == nil {

@@ -209,9 +209,9 @@ func (c Conclusion) assumptions() []string {
 			"Calls can take longer with retries (go-redis's default), a longer read timeout, or no timeout.", faultsim.DefaultReadTimeout),
 		i18n.Text("All clocks run at the same speed, and Redis does not lose the key."),
 	}
-	if f, _ := c.Race(races.KeyLost.Name); f.Verdict == verdict.Holds {
-		sentences = append(sentences, i18n.Text("If Redis does lose it, there can be two holders until the first is told. "+
-			"The race key-lost checks only that this takes at most one and a half leases."))
+	if _, played := c.Race(races.KeyLost.Name); played {
+		sentences = append(sentences, i18n.Text("If the key is lost anyway, there can be two holders. "+
+			"The race key-lost checks only that the first is told within one and a half leases."))
 	}
 	if c.Lease != "" && !c.excusesTakeover() { // otherwise, callers must not rely on that lease
 		sentences = append(sentences, c.Lease, i18n.Text("Callers know this lease. The timing of the races is scaled to match it."))

@@ -34,7 +34,7 @@ func TestWatchdogThatMissesALostKey(t *testing.T) {
 		reply, advice string
 	}{
 		"checks only the error":      {ignoresZero, "0", "must check that reply as well as the error"},
-		"a script that returns 1":    {alwaysOne, "1", "The script must return whether it did"},
+		"a script that returns 1":    {alwaysOne, "1", "return 1 in that case and 0 otherwise"},
 		"stops without telling":      {stopsSilently, "0", "Stopping the watchdog is not enough"},
 		"ignores 0, and the TTL too": {slices.Concat(ignoresZero, constantLease), "0", "must check that reply"},
 	} {
@@ -52,6 +52,14 @@ func TestWatchdogThatMissesALostKey(t *testing.T) {
 	}
 }
 
+func TestLostKeyDoesNotHideALateTimer(t *testing.T) {
+	testlevel.Long(t)
+	c := conclude(t, timerLock(t, slices.Concat(advisedMargin, ignoresZero)...))
+	require.Equal(t, races.SlowRenewal.Name, c.Violations[0].Race)
+	require.Contains(t, adviceOf(c), blamesTheReply)
+	require.Contains(t, adviceOf(c), "In the race key-lost")
+}
+
 func TestWatchdogThatNoticesALostKey(t *testing.T) {
 	testlevel.Long(t)
 	for name, design := range map[string][]string{
@@ -64,7 +72,7 @@ func TestWatchdogThatNoticesALostKey(t *testing.T) {
 			found, _ := c.Race(races.KeyLost.Name)
 			require.Equal(t, verdict.Holds, found.Verdict)
 			require.NotContains(t, adviceOf(c), races.KeyLost.Name)
-			require.Contains(t, strings.Join(c.Assumptions, " "), "two holders until the first is told")
+			require.Contains(t, strings.Join(c.Assumptions, " "), "If the key is lost anyway, there can be two holders")
 		})
 	}
 }

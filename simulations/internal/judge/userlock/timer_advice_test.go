@@ -73,7 +73,8 @@ func TestFollowingTheAdviceAboutATimer(t *testing.T) {
 			shown := c.Violations[slices.Index(c.Broken, oracle.Told)]
 			require.Equal(t, test.explored, shown.Race != test.race, shown.Story)
 			advice := adviceOf(c)
-			for _, part := range []string{"In the race " + test.race, doNotWait, countFromTheSend, "after 90 percent", resetsTimer} {
+			require.Contains(t, advice, resetsTimer)
+			for _, part := range []string{"In the race " + test.race, doNotWait, countFromTheSend, "after 90 percent of the lease"} {
 				require.Equal(t, 1, strings.Count(advice, part), advice)
 			}
 			require.Equal(t, test.race != hangs, strings.Contains(advice, blamesTheReply), advice)

@@ -71,7 +71,8 @@ func (i Invariant) MeaningIn(run trace.Trace) string {
 	unanswered := func(e trace.Event) bool { return faults.EventOf(e.Kind).Unanswered }
 	switch {
 	case i == Told && run.Has(trace.KeyLost):
-		return i18n.Text("if Redis loses the key, the holder is told within one and a half leases. Until then, there can be two holders.")
+		return i18n.Text("if Redis loses the key, the holder is told within one and a half leases. " +
+			"Until then, there can be two holders.")
 	case i != NoOrphan:
 		return i.Meaning()
 	case leavesLockBehind(run):
