@@ -59,7 +59,8 @@ func (rt *ruleTest) newToken() {
 			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
 		rt.check(len(second) >= trace.MinTokenLength, i18n.Mark("owner token"),
 			i18n.Text("a long random token, such as rand.Text() from crypto/rand"),
-			i18n.Sprintf("%s. Another process can create the same token: two containers can even have the same process ID", second))
+			i18n.Sprintf("%s. Another process can create the same token, for example because two containers "+
+				"can have the same process ID", second))
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
 		rt.check(other != first, i18n.Mark("first tokens of two processes"), random,
 			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))

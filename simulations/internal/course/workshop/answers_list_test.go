@@ -168,11 +168,11 @@ var answers = []answer{
 		{"const constantToken = \"unique\"", "var constantToken = rand.Text()"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"crypto/rand\"\n"},
 	}},
-	{exercise: 7, name: "the process ID as a token", breaks: "the contract", story: "two random tokens, such as rand.Text() from crypto/rand, got the token 1001 twice", transcript: "ARGV[1] = 1001", edits: []edit{
+	{exercise: 7, name: "the process ID as a token", breaks: "the contract", transcript: "ARGV[1] = 1001", edits: []edit{
 		{"const constantToken = \"unique\"", "var constantToken = strconv.Itoa(os.Getpid())"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"os\"\n\t\"strconv\"\n"},
-	}},
-	{exercise: 7, name: "the process ID and a counter", breaks: "the contract", story: "two containers can even have the same process ID", edits: []edit{
+	}, story: "two random tokens, such as rand.Text() from crypto/rand, got the token 1001 twice, in A's first and second"},
+	{exercise: 7, name: "the process ID and a counter", breaks: "the contract", story: "the same process ID", edits: []edit{
 		{"const constantToken = \"unique\"", "var count int"},
 		{"token := constantToken", "count++\n\ttoken := fmt.Sprintf(\"%d-%d\", os.Getpid(), count)"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"fmt\"\n\t\"os\"\n"},
