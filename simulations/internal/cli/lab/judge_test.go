@@ -282,7 +282,7 @@ func TestProgressShowsAFigureThatKeepsGrowing(t *testing.T) {
 
 func TestLongReasonKeepsItsPathAndItsCommandWhole(t *testing.T) {
 	path := strings.Repeat("我的 项目/", 10) + "program.go"
-	require.Equal(t, "Not judged: copy\n"+path+"\nand run\n\n  make judge\n", longReason("copy `"+path+"` and run `make judge`"))
+	require.Equal(t, "There is no verdict: copy\n"+path+"\nand run\n\n  make judge\n", longReason("copy `"+path+"` and run `make judge`"))
 }
 
 func TestReasonKeepsTheCaseOfItsFirstWord(t *testing.T) {

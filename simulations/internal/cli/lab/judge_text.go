@@ -79,17 +79,17 @@ func reasonFits(c conclusion.Conclusion) bool {
 	return drawing.Width(i18n.Sprintf("not judged: %s", c.Reason)) <= markdown.Width && !strings.Contains(c.Reason, "\n")
 }
 
-// reasonAsSentence puts a label before a reason instead of capitalizing it, because it may begin with a path or a name.
-func reasonAsSentence(reason string) string { return i18n.Sprintf("Not judged: %s.", reason) }
+// introduceReason begins a sentence with other words, because a reason may begin with a path or a name, which must keep its case.
+func introduceReason(reason string) string { return i18n.Sprintf("There is no verdict: %s", reason) }
 
 // longReason returns a reason as a paragraph. A command at its end gets a line of its own, to be copied.
 func longReason(reason string) string {
 	rest, endsWithCode := strings.CutSuffix(reason, "`")
 	if start := strings.LastIndex(rest, "`"); endsWithCode && start >= 0 {
 		before, command := printable.ProtectCode(rest[:start]), rest[start+1:]
-		return printable.Unprotect(markdown.Wrap(i18n.Sprintf("Not judged: %s", before))) + "\n  " + command + "\n"
+		return printable.Unprotect(markdown.Wrap(introduceReason(before))) + "\n  " + command + "\n"
 	}
-	return markdown.Wrap(reasonAsSentence(reason))
+	return markdown.Wrap(i18n.Sprintf("%s.", introduceReason(reason)))
 }
 
 // beforeVerdict is everything before the advice, as Markdown. What explains the verdict comes last, because that

@@ -101,7 +101,7 @@ func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page 
 	}
 	page := report.Page{Title: c.Folder + ": " + verdictLine(c)}
 	if c.Verdict == verdict.NotJudged && !reasonFits(c) {
-		page.Summary = []string{reasonAsSentence(c.Reason)}
+		page.Summary = []string{i18n.Sprintf("%s.", introduceReason(c.Reason))}
 	}
 	page.Summary = slices.Concat(page.Summary, c.Guidance, labelled(i18n.Text("Tested:"), c.Tested),
 		labelled(i18n.Text("Not tested:"), c.NotTested), labelled(i18n.Text("Assumed:"), c.Assumptions))
