@@ -191,8 +191,8 @@ func missesLostKey(f findings.Finding) bool {
 	return f.Race == races.KeyLost.Name && f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.Overlap
 }
 
-// missesExpiry reports whether a holder was not told in time that its lease had expired.
-func missesExpiry(f findings.Finding) bool {
+// missesOtherLoss reports whether a holder was not told of any other loss, such as the expiry of its lease.
+func missesOtherLoss(f findings.Finding) bool {
 	return f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.LossNotReported
 }
 

@@ -20,7 +20,7 @@
 // A renewal has succeeded only if the key still had the owner token. The race key-lost deletes the key just after the
 // acquisition, and lets another process try one and a half leases later. By then, the holder must have been told, whether at
 // the first refused renewal or by its timer. Only a lock with a watchdog and Context (or "lost") runs that race. If the holder
-// also misses an expiry, the result shows that run and its consequence instead, with the advice for both.
+// also misses another loss, such as an expiry, the result shows that run and its consequence instead, with the advice for both.
 //
 // If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
 // commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.
