@@ -9,6 +9,7 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations/internal/support/testlevel"
 	lua "redislocklab/stage3_lua"
 )
 
@@ -89,6 +90,7 @@ func repeatedAfter(delay time.Duration, design boxOffice) func(*Run) {
 }
 
 func TestSameRequestTwiceAtOnce(t *testing.T) {
+	testlevel.Long(t)
 	for name, design := range map[string]boxOffice{
 		"a check before the lock": {checksBeforeLock: true},
 		"a check under the lock":  {},
@@ -111,6 +113,7 @@ func TestRepeatOverlapsWithALateWrite(t *testing.T) {
 }
 
 func TestReadInCallCatchesAHiddenError(t *testing.T) {
+	testlevel.Long(t)
 	failure := func(design boxOffice) string {
 		return resultOf(t, repeatedAfter(0, design), MaxPause(time.Second), Faults(1, NetworkError)).Failure
 	}
