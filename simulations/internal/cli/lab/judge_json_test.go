@@ -126,7 +126,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 			}
 			require.Contains(t, r.Tested, fmt.Sprintf("%d races.", played))
 			require.NotEmpty(t, r.Rules)
-			const reason = "the race needs a lock that can wait, with a Lock(ctx, ttl) method"
+			const reason = "the race needs a lock that can wait, with Lock(ctx, ttl)"
 			require.Equal(t, jsonStep{Race: "handoff", Verdict: "not applicable", Reason: reason}, r.Races[3])
 			require.Contains(t, r.Races, jsonStep{Race: "overrun", Verdict: verdict.Broken, Promise: oracle.Exclusion,
 				Text: "A and B are in the critical section at the same time", NotPromised: true})

@@ -200,7 +200,7 @@ func TestRaceThatDoesNotApplyIsADashWithItsReason(t *testing.T) {
 	require.Positive(t, begun)
 	require.Regexp(t, `^handoff, .*: not applicable to stage3_lua, because .* a lock that can wait, .* Lock\(ctx, ttl\)`,
 		page.Tables[0].Inapplicable()[0])
-	require.Contains(t, text, "because the race needs a lock that reports a loss, with a Context() method.")
+	require.Contains(t, text, "because the race needs a lock that reports a loss through Context().")
 
 	t.Cleanup(func() { i18n.Use("") })
 	i18n.Use("zh")

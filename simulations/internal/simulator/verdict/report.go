@@ -220,9 +220,9 @@ func RunRace(s world.Scenario, inWorld func(run func(w *world.World))) Report {
 				case s.Nodes > len(w.Redis):
 					report.Reason = i18n.Sprintf("the race needs %d Redis servers, and the lock uses %d", s.Nodes, len(w.Redis))
 				case s.Renews:
-					report.Reason = i18n.Text("the race needs a lock that reports a loss, with a Context() method")
+					report.Reason = i18n.Text("the race needs a lock that reports a loss through Context()")
 				default:
-					report.Reason = i18n.Text("the race needs a lock that can wait, with a Lock(ctx, ttl) method")
+					report.Reason = i18n.Text("the race needs a lock that can wait, with Lock(ctx, ttl)")
 				}
 			}
 		})
