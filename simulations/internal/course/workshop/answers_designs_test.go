@@ -64,10 +64,10 @@ var otherDesigns = []answer{
 		return ErrNotHeld
 	}
 ` + plainDelete})},
-	{exercise: 2, name: "the address of the *Lock as a token", breaks: "the contract", rule: "a new token", edits: withToken(asksFirst, importing("fmt"), acquireWith("fmt.Sprintf(\"%p\", l)"))},
-	{exercise: 2, name: "a long token with a counter", breaks: "the contract", rule: "a new token", story: "<token1> twice, in A's and B's first", edits: withToken(asksFirst, importing("fmt", "sync/atomic"),
+	{exercise: 2, name: "the address of the *Lock as a token", breaks: "the contract", rule: "new, random", edits: withToken(asksFirst, importing("fmt"), acquireWith("fmt.Sprintf(\"%p\", l)"))},
+	{exercise: 2, name: "a long token with a counter", breaks: "the contract", rule: "new, random", story: "<token1> twice, in A's and B's first", edits: withToken(asksFirst, importing("fmt", "sync/atomic"),
 		acquireWith(`fmt.Sprint("acquisition-number-", count.Add(1))`), edit{"// Lock is the lock at", "var count atomic.Int64\n\n// Lock is the lock at"})},
-	{exercise: 2, name: "the time in milliseconds as a token", breaks: "the contract", rule: "a new token", edits: withToken(asksFirst, importing("fmt"), acquireWith("fmt.Sprint(time.Now().UnixMilli())"))},
+	{exercise: 2, name: "the time in milliseconds as a token", breaks: "the contract", rule: "new, random", edits: withToken(asksFirst, importing("fmt"), acquireWith("fmt.Sprint(time.Now().UnixMilli())"))},
 
 	{exercise: 3, name: "DELEX", edits: []edit{{getCompareDel, "deleted, err := l.client.Do(ctx, \"DELEX\", key(l.name), \"IFEQ\", l.token).Int64()\n"}}},
 	{exercise: 3, name: "MULTI without WATCH", breaks: "gc-pause", edits: []edit{{"deleted, err = l.client.Del(ctx, key(l.name)).Result()", `var del *redis.IntCmd

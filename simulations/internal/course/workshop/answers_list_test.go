@@ -164,7 +164,7 @@ var answers = []answer{
 		{"\ttoken := constantToken\n", "hint 0"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"crypto/rand\"\n"},
 	}},
-	{exercise: 7, name: "a token for each process", breaks: "the contract", rule: "a new token", edits: []edit{
+	{exercise: 7, name: "a token for each process", breaks: "the contract", rule: "new, random", edits: []edit{
 		{"const constantToken = \"unique\"", "var constantToken = rand.Text()"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"crypto/rand\"\n"},
 	}},

@@ -109,7 +109,7 @@ var crashes = []answer{
 	}},
 	{exercise: 2, name: "much memory", crash: "The lock uses more and more memory at stage2_owner_token/exercise/lock.go:4", edits: inTryLock("for b := [][]byte{}; l.name != \"\"; {\n\t\tb = append(b, make([]byte, 1<<26))\n\t}")},
 	{exercise: 2, name: "an endless loop that prints", crash: "an infinite loop", printed: "waiting\nwaiting\n", edits: inTryLock("for l.name != \"\" {\n\t\tprintln(\"waiting\")\n\t}")},
-	{exercise: 2, name: "a token for each Lock", breaks: "the contract", rule: "a new token", story: "<token1> twice, in A's first and second", edits: []edit{
+	{exercise: 2, name: "a token for each Lock", breaks: "the contract", rule: "new, random", story: "<token1> twice, in A's first and second", edits: []edit{
 		ownToken, ownField, ownNoField, ownImport, ownReset, asksFirst,
 		{"return &Lock{client: client, name: name}", "return &Lock{client: client, name: name, own: rand.Text()}"},
 		{"\tname   string\n", "\tname   string\n\town    string\n"},
