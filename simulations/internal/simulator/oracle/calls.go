@@ -83,8 +83,8 @@ func (o *Oracle) recordSuccess(h *Holder, works bool) {
 	}
 }
 
-// LossReported reports that the lock of h reported its loss. inTime: h has no command that waits to be sent. cause is
-// why the lock did so; "" if that is unknown.
+// LossReported reports that the lock of h reported its loss. inTime: h has no command that waits to be sent, and has
+// not regained a key that it had lost. cause is why the lock did so; "" if that is unknown.
 func (o *Oracle) LossReported(h *Holder, inTime bool, cause string) {
 	h.Inside, h.Believes, h.Knows = false, false, true
 	o.Record(h, trace.Event{Kind: trace.Told})

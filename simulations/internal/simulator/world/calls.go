@@ -131,7 +131,7 @@ func (a *Actor) runLock(t *faultsim.RunToken, method string, call func() (result
 // enter begins the critical section, unless the Context of the lock has ended already. That includes a timer or a
 // goroutine that ends it at the instant of the return, because their order would differ from run to run.
 func (a *Actor) enter() {
-	a.acquired = true
+	a.acquired, a.enteredIn = true, a.holder.Epoch
 	a.process.AddToHistory(a.world.now(), "", "inside")
 	var held context.Context // nil never reports a loss
 	if t, ok := a.lock.(locks.LossNotifier); ok {
@@ -147,7 +147,7 @@ func (a *Actor) enter() {
 		a.holder.Fence, a.holder.Fences = f.FencingToken(), true
 	}
 	if held != nil {
-		go a.watchLoss(held, a.holder.Epoch)
+		go a.watchLoss(held, a.enteredIn)
 	}
 }
 
@@ -163,9 +163,10 @@ func (a *Actor) watchLoss(held context.Context, epoch int) {
 		return
 	}
 	t.Yield("told")
-	if a.holder.Inside && a.holder.Epoch == epoch {
+	if a.holder.Inside && a.enteredIn == epoch {
+		regained := a.holder.Epoch != epoch // its watchdog has acquired the key again, so the loss is real but lies in the past
 		a.process.AddToHistory(a.world.now(), "", "told")
-		a.world.oracle.LossReported(&a.holder, !a.hasPendingCommand(), causeOfLoss(held))
+		a.world.oracle.LossReported(&a.holder, !regained && !a.hasPendingCommand(), causeOfLoss(held))
 	}
 }
 
