@@ -21,12 +21,15 @@ type neverTells struct{ locks.Locker }
 
 func (neverTells) Context() context.Context { return context.Background() }
 
-// keyLostOutputs returns what the terminal, the JSON and the page say about key-lost on a lock, each as one line.
+// keyLostOutputs returns what the terminal, the JSON and the page say about key-lost and key-taken on a lock, each as one line.
 func keyLostOutputs(t *testing.T, subject locks.Subject) (terminal, json, page string) {
 	runner := races.NewSimulation(subject, races.Traits{Renews: []string{"TryLock"}, Notifies: true})
-	found := findings.Finding{Race: races.KeyLost.Name}.With(runner.Play(t, races.KeyLost))
+	var found []findings.Finding
+	for _, race := range []races.Race{races.KeyLost, races.KeyTaken} {
+		found = append(found, findings.Finding{Race: race.Name}.With(runner.Play(t, race)))
+	}
 	lock := userlock.Lock{Folder: "mine"}
-	c := lock.Conclude(findings.Judged{Promises: oracle.Promises(subject), Findings: []findings.Finding{found}}.Printable())
+	c := lock.Conclude(findings.Judged{Promises: oracle.Promises(subject), Findings: found}.Printable())
 
 	var asJSON, asPage strings.Builder
 	require.NoError(t, writeJSON(&asJSON, lock, c))
@@ -59,6 +62,9 @@ func TestOutputsOfALockThatFailsKeyLost(t *testing.T) {
 	require.Contains(t, terminal, "0s * Redis loses the key -")
 	require.Contains(t, json, `"action": "Redis loses the key"`)
 	require.Contains(t, page, "At 0s, Redis loses the key.")
+	require.Contains(t, terminal, "15s | still working - <- not told")
+	require.Contains(t, json, `"process": "A", "action": "still working"`)
+	require.Contains(t, page, "At 15s, A is still in the critical section.")
 }
 
 func TestOutputsOfALockThatSkipsKeyLost(t *testing.T) {

@@ -36,6 +36,7 @@ func narrateViolation(r Run) string {
 // plainEvents describes the events that need no details. %s is the process.
 var plainEvents = map[trace.Kind]string{
 	trace.Entered:      i18n.Mark("%s enters the critical section"),
+	trace.StillWorks:   i18n.Mark("%s is still in the critical section"),
 	trace.WentOn:       i18n.Mark("%s resumes after its pause"),
 	trace.Crashed:      i18n.Mark("process %s crashes"),
 	trace.Told:         i18n.Mark("%s learns that it has lost the lock"),

@@ -186,14 +186,14 @@ func missesLossDuringRenewal(f findings.Finding) bool {
 	return hangs && f.Invariant == oracle.Told && f.HasEvent(trace.Lost) && !f.HasEvent(trace.Told)
 }
 
-// missesLostKey reports whether the holder in key-lost was not told of its loss.
+// missesLostKey reports whether the first holder in key-lost or key-taken was not told of its loss.
 func missesLostKey(f findings.Finding) bool {
-	return f.Race == races.KeyLost.Name && f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.Overlap
+	return f.Invariant == oracle.Told && f.Conflict().Kind == trace.StillWorks
 }
 
 // missesOtherLoss reports whether a holder was not told of any other loss, such as the expiry of its lease.
 func missesOtherLoss(f findings.Finding) bool {
-	return f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.LossNotReported
+	return f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.LossNotReported && !missesLostKey(f)
 }
 
 // lacksScript reports whether a sequence has emptied the script cache, and the lock has sent no script since it got NOSCRIPT.

@@ -72,6 +72,13 @@ func (c Conclusion) Race(name string) (result findings.Finding, found bool) {
 	return findings.Finding{}, false
 }
 
+// passes reports whether a race has a result, and is broken neither in the simulation nor in real time.
+func (c Conclusion) passes(name string) bool {
+	_, played := c.Race(name)
+	isBroken := func(f findings.Finding) bool { return f.Race == name && f.Verdict == verdict.Broken }
+	return played && !slices.ContainsFunc(c.Findings, isBroken)
+}
+
 // signatures are those of the optional methods.
 var signatures = map[string]string{
 	"Lock": "Lock(ctx, ttl) error", "Context": "Context() context.Context", "FencingToken": "FencingToken() int64",
@@ -209,9 +216,9 @@ func (c Conclusion) assumptions() []string {
 			"Calls can take longer with retries (go-redis's default), a longer read timeout, or no timeout.", faultsim.DefaultReadTimeout),
 		i18n.Text("All clocks run at the same speed, and Redis does not lose the key."),
 	}
-	if _, played := c.Race(races.KeyLost.Name); played {
+	if c.passes(races.KeyLost.Name) && c.passes(races.KeyTaken.Name) {
 		sentences = append(sentences, i18n.Text("If the key is lost anyway, there can be two holders. "+
-			"The race key-lost checks only that the first is told within one and a half leases."))
+			"The races key-lost and key-taken check only that the first is told within one and a half leases."))
 	}
 	if c.Lease != "" && !c.excusesTakeover() { // otherwise, callers must not rely on that lease
 		sentences = append(sentences, c.Lease, i18n.Text("Callers know this lease. The timing of the races is scaled to match it."))

@@ -85,3 +85,24 @@ func TestUntestedInterleavingsAreNamed(t *testing.T) {
 		require.Contains(t, c.notTested()[0], which)
 	}
 }
+
+func TestPassMentionsTheDeadlineOnlyIfBothRacesHeld(t *testing.T) {
+	result := func(race string, v verdict.Verdict, onServer bool) findings.Finding {
+		return findings.Finding{Race: race, Verdict: v, Invariant: oracle.Told, OnServer: onServer}
+	}
+	lost, taken := result("key-lost", verdict.Holds, false), result("key-taken", verdict.Holds, false)
+	for name, test := range map[string]struct {
+		races     []findings.Finding
+		mentioned bool
+	}{
+		"both hold":              {[]findings.Finding{lost, taken}, true},
+		"key-lost fails":         {[]findings.Finding{result("key-lost", verdict.Broken, false), taken}, false},
+		"key-taken fails":        {[]findings.Finding{lost, result("key-taken", verdict.Broken, false)}, false},
+		"key-taken is skipped":   {[]findings.Finding{lost, result("key-taken", verdict.NotOffered, false)}, false},
+		"one fails in real time": {[]findings.Finding{lost, taken, result("key-lost", verdict.Broken, true)}, false},
+	} {
+		c := Of(findings.Judged{Promises: []oracle.Invariant{oracle.OwnerOnly}, Findings: test.races}, "mine", "mine", true)
+		require.Equal(t, verdict.Holds, c.Verdict, name)
+		require.Equal(t, test.mentioned, strings.Contains(strings.Join(c.Assumptions, " "), "is told within"), name)
+	}
+}

@@ -187,6 +187,9 @@ func (l *renewingLock) renew(ctx context.Context, token string, ttl, period time
 			if l.bug == "ignores a refused renewal" {
 				renewed = err == nil
 			}
+			if l.bug == "accepts any existing key" {
+				renewed = l.Exists(ctx, l.key).Val() == 1
+			}
 			if !renewed {
 				l.renewalFailed.Store(true)
 				return

@@ -178,16 +178,24 @@ func TestProgramMustNotFreeTheLockSilently(t *testing.T) {
 func TestProgramMustNoticeALostKey(t *testing.T) {
 	testlevel.Long(t)
 	realredis.Start(t) // skips the test if it is not installed
-	for bug, want := range map[string]verdict.Verdict{"": verdict.Holds, "ignores a refused renewal": verdict.Broken} {
-		t.Run(bug, func(t *testing.T) {
+	for _, test := range []struct {
+		race, bug string
+		want      verdict.Verdict
+	}{
+		{races.KeyLost.Name, "", verdict.Holds},
+		{races.KeyLost.Name, "ignores a refused renewal", verdict.Broken},
+		{races.KeyTaken.Name, "", verdict.Holds},
+		{races.KeyTaken.Name, "accepts any existing key", verdict.Broken},
+	} {
+		t.Run(test.race+" "+test.bug, func(t *testing.T) {
 			t.Parallel()
-			lock := renewingProgram(t, "OFFERS=lost", bug)
-			lock.Race = races.KeyLost.Name
+			lock := renewingProgram(t, "OFFERS=lost", test.bug)
+			lock.Race = test.race
 			c := concludeLock(t, lock)
-			c.Last().Run.Require(t, want, oracle.Told)
-			require.Equal(t, want, c.Verdict)
+			c.Last().Run.Require(t, test.want, oracle.Told)
+			require.Equal(t, test.want, c.Verdict)
 			require.Regexp(t, `(?s)Redis loses the key.* -> 0 `, c.Last().Story)
-			require.Equal(t, want == verdict.Broken, strings.Contains(adviceOf(c), `tell the holder through "lost"`))
+			require.Equal(t, test.want == verdict.Broken, strings.Contains(adviceOf(c), `tell the holder through "lost"`))
 		})
 	}
 }

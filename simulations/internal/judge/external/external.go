@@ -88,8 +88,8 @@
 //
 // For races in real time, the lab starts redis-server. If that is missing, doesn't start or is older than 7.0, they are
 // not judged. With REDIS_URL, all races run on that server. A lease takes one second instead of ten, except in races in
-// which a process waits and in some about watchdogs, such as renewal-gives-up and key-lost. A lock with a watchdog takes
-// more than a minute in all, and longer with a longer lease.
+// which a process waits and in some about watchdogs, such as renewal-gives-up, key-lost and key-taken. A lock with a watchdog
+// takes more than a minute in all, and longer with a longer lease.
 //
 // If all races run in real time, the judge tries neither other interleavings nor the general rules. Five fixed races then
 // replace the generated sequences of calls: failed-try, failed-unlock, try-after-loss, use-after-loss (with an "unlock"

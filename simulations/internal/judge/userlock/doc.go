@@ -17,10 +17,12 @@
 // Context, it must report a loss in time even if replies are slow or a renewal hangs. Unlock is also called without an
 // acquisition. After Unlock, only commands that name the lock count, so a heartbeat on another key may go on.
 //
-// A renewal has succeeded only if the key still had the owner token. The race key-lost deletes the key just after the
-// acquisition, and lets another process try one and a half leases later. By then, the holder must have been told, whether at
-// the first refused renewal or by its timer. Only a lock with a watchdog and Context (or "lost") runs that race. If the holder
-// also misses another loss, such as an expiry, the result shows that run and its consequence instead, with the advice for both.
+// A renewal has succeeded only if the key still had the owner token. Two races delete the key just after the acquisition,
+// and another process acquires the lock at once. In key-lost, it releases the lock again, so the holder's renewals find no key.
+// In key-taken, it keeps the lock, so they find another token. One and a half leases later, the holder must have been told,
+// whether at the first refused renewal or by its timer, and even if its watchdog has acquired the key again. Only a lock with a
+// watchdog and Context (or "lost") runs these races. If the holder also misses another loss, such as an expiry, the result
+// shows that run and its consequence instead, with the advice for both.
 //
 // If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
 // commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.
@@ -115,8 +117,9 @@
 //   - The race slow-acquisition misses a watchdog that renews as soon as the acquisition returns, or up to about 100 ms later,
 //     because that renewal can still succeed. That includes a watchdog that counts its period from the send, if the period
 //     is no longer than the acquisition, which takes a third of the lease for each round trip.
-//   - No lock prevents two holders just after Redis has lost its key, and a pass of key-lost doesn't claim that. The race is
-//     not run if the lock stays busy without that key, as it does if the watchdog creates the key again.
+//   - No lock prevents two holders just after Redis has lost its key, and a pass of key-lost and key-taken doesn't claim
+//     that. They delete only the key that the result names. If another key keeps the second process out, they are listed as
+//     not run, unless that process can enter one and a half leases later while the first still works.
 //   - The judge can miss a Lock that counts its lease from the reply only after a wait.
 //   - The judge asks a program about a loss only 50 times per lease. A watchdog that counts from the send but leaves no margin
 //     can therefore be BROKEN, because the judge learns of the loss too late.

@@ -22,31 +22,46 @@ var (
 		`ifOwner + "return redis.call('PEXPIRE', KEYS[1], ARGV[2])"`,
 		`"if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('PEXPIRE', KEYS[1], ARGV[2]) end return 1"`,
 	}
-	stopsSilently = []string{"cancel() // the key is gone, or has another token", "return"}
-	waitsForTimer = []string{"cancel() // the key is gone, or has another token", ""}
-	constantLease = []string{"token, sent :=", "ttl = 30 * time.Second; token, sent :="}
+	stopsSilently   = []string{"cancel() // the key is gone, or has another token", "return"}
+	waitsForTimer   = []string{"cancel() // the key is gone, or has another token", ""}
+	retakesKey      = []string{"case renewed:", "case renewed || err == nil && l.client.SetNX(held, l.key, token, ttl).Val():"}
+	retakesAndTells = []string{"cancel() // the key is gone, or has another token", "l.client.SetNX(held, l.key, token, ttl); cancel()"}
+	asksExists      = []string{"case renewed:", "case renewed || err == nil && l.client.Exists(held, l.key).Val() == 1:"}
+	repliesMinusOne = []string{
+		`ifOwner + "return redis.call('PEXPIRE'`,
+		`"if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 - redis.call('EXISTS', KEYS[1]) end return redis.call('PEXPIRE'`,
+	}
+	acceptsOnlyOne = []string{".Milliseconds()).Bool()", ".Milliseconds()).Int()", "case renewed:", "case renewed == 1:"}
+	constantLease  = []string{"token, sent :=", "ttl = 30 * time.Second; token, sent :="}
 )
 
 func TestWatchdogThatMissesALostKey(t *testing.T) {
 	testlevel.Long(t)
+	const both = "races key-lost and key-taken"
 	for name, test := range map[string]struct {
 		bug           []string
+		failed        string // the races that the advice names
 		reply, advice string
 	}{
-		"checks only the error":      {ignoresZero, "0", "must check that reply as well as the error"},
-		"a script that returns 1":    {alwaysOne, "1", "return 1 in that case and 0 otherwise"},
-		"stops without telling":      {stopsSilently, "0", "Stopping the watchdog is not enough"},
-		"ignores 0, and the TTL too": {slices.Concat(ignoresZero, constantLease), "0", "must check that reply"},
+		"checks only the error":      {ignoresZero, both, "0", "must check that reply as well as the error"},
+		"a script that returns 1":    {alwaysOne, both, "1", "return 1 only if it matches"},
+		"stops without telling":      {stopsSilently, both, "0", "Stopping the watchdog is not enough"},
+		"ignores 0, and the TTL too": {slices.Concat(ignoresZero, constantLease), both, "0", "must check that reply"},
+		"acquires the key again":     {retakesKey, "race key-lost", "OK", "acquires the key again must still tell its holder"},
+		"asks EXISTS":                {asksExists, "race key-taken", "1", "A key that merely exists may be another process's"},
+		"takes -1 for true":          {repliesMinusOne, "race key-taken", "-1", "any other reply, such as 0 or -1, as a loss"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := conclude(t, timerLock(t, slices.Concat(correctTimer, test.bug)...))
 			require.Equal(t, []oracle.Invariant{oracle.Told}, c.Broken)
 			shown := c.Violations[0]
-			require.Equal(t, races.KeyLost.Name, shown.Race)
+			require.Equal(t, strings.Fields(test.failed)[1], shown.Race)
 			require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(shown))
-			require.Regexp(t, `(?s)\* Redis loses the key.* -> `+test.reply+` .*A sent .* at lock.go:57`, shown.Story)
-			require.Contains(t, adviceOf(c), test.advice)
+			require.Regexp(t, `(?s)\* Redis loses the key.* -> `+test.reply+` .*A sent .* at lock.go:5[79]`, shown.Story)
+			require.Contains(t, adviceOf(c), "In the "+test.failed+", Redis loses the key")
+			require.Equal(t, 1, strings.Count(adviceOf(c), test.advice), adviceOf(c))
+			require.Equal(t, 1, strings.Count(adviceOf(c), "holder through Context"), "the advice is for this form only")
 			require.NotContains(t, adviceOf(c), doNotWait, "the lock has a timer already")
 		})
 	}
@@ -57,21 +72,24 @@ func TestLostKeyDoesNotHideALateTimer(t *testing.T) {
 	c := conclude(t, timerLock(t, slices.Concat(advisedMargin, ignoresZero)...))
 	require.Equal(t, races.SlowRenewal.Name, c.Violations[0].Race)
 	require.Contains(t, adviceOf(c), blamesTheReply)
-	require.Contains(t, adviceOf(c), "In the race key-lost")
+	require.Contains(t, adviceOf(c), "In the races key-lost and key-taken")
 }
 
 func TestWatchdogThatNoticesALostKey(t *testing.T) {
 	testlevel.Long(t)
 	for name, design := range map[string][]string{
 		"tells at once": nil, "waits for its timer": waitsForTimer, "a constant lease": constantLease,
+		"acquires the key again and tells": retakesAndTells, "accepts only 1": slices.Concat(repliesMinusOne, acceptsOnlyOne),
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := conclude(t, timerLock(t, slices.Concat(correctTimer, design)...))
 			require.Equal(t, verdict.Holds, c.Verdict, "%s%v", c.Reason, c.Broken)
-			found, _ := c.Race(races.KeyLost.Name)
-			require.Equal(t, verdict.Holds, found.Verdict)
-			require.NotContains(t, adviceOf(c), races.KeyLost.Name)
+			for _, race := range []string{races.KeyLost.Name, races.KeyTaken.Name} {
+				found, _ := c.Race(race)
+				require.Equal(t, verdict.Holds, found.Verdict)
+				require.NotContains(t, adviceOf(c), race)
+			}
 			require.Contains(t, strings.Join(c.Assumptions, " "), "If the key is lost anyway, there can be two holders")
 		})
 	}

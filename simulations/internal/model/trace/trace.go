@@ -77,6 +77,7 @@ const (
 	CutOff       Kind = "cut off"       // the process cannot reach Redis
 	Healed       Kind = "healed"        // the process can reach Redis again
 	StillSends   Kind = "still sends"   // Command, although the program of the process has ended
+	StillWorks   Kind = "still works"   // the process is in the critical section long after KeyLost
 	LeaseEnded   Kind = "lease ended"   // it expired
 	StillFree    Kind = "still free"    // the lock, although a process waits for it
 	Detached     Kind = "detached"      // the replica of Node receives no more writes
@@ -176,7 +177,7 @@ func Seconds(d time.Duration) string {
 // ordinaryKinds are the events of a run in which processes, the network and Redis work. A process may still be slow.
 var ordinaryKinds = []Kind{
 	Carried, Sent, Subscribed, Unsubscribed, Published, Entered, Told, Failed, Busy, Accepted, Refused, Stopped, WentOn,
-	StillSends, LeaseEnded, StillFree, Stepped, KeyExpired,
+	StillSends, StillWorks, LeaseEnded, StillFree, Stepped, KeyExpired,
 }
 
 // Has reports whether the run has an event of this kind.

@@ -137,11 +137,12 @@ func (o *Oracle) KeyLost() {
 	o.Record(nil, trace.Event{Kind: trace.KeyLost})
 }
 
-// MustKnowOfLostKey reports that the promise told is broken if h still works beside the next holder, long after KeyLost.
+// MustKnowOfLostKey reports that the promise told is broken if h still works long after KeyLost.
 func (o *Oracle) MustKnowOfLostKey(h *Holder) {
 	if h.Inside {
 		loss := 1 + slices.IndexFunc(o.trace, func(e trace.Event) bool { return e.Kind == trace.KeyLost })
-		o.violate(Told, trace.Overlap, h, loss, i18n.Sprintf("%s lost the lock but was not told", h.Name))
+		o.Record(h, trace.Event{Kind: trace.StillWorks})
+		o.violate(Told, trace.LossNotReported, h, loss, i18n.Sprintf("%s lost the lock but was not told", h.Name))
 	}
 }
 

@@ -52,7 +52,7 @@ func (a *Actor) isSlow() bool {
 // can compensate for them.
 func (w *World) MustKeep(a *Actor) { w.oracle.MustKeep(&a.holder) }
 
-// MustKnowOfLostKey breaks a promise if the process still works after LoseKey. Call it when another process has entered.
+// MustKnowOfLostKey breaks a promise if the process still works after LoseKey. Call it once another process has entered.
 func (w *World) MustKnowOfLostKey(a *Actor) { w.oracle.MustKnowOfLostKey(&a.holder) }
 
 // MustExpire breaks a promise if the lock of a process that has crashed lasts much longer than TTL. It reads the end of

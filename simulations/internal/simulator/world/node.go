@@ -62,13 +62,15 @@ func (n *Node) JumpClock(d time.Duration) {
 	n.applyFault(trace.Event{Kind: trace.ClockJumped, Jump: d}, func() { n.Redis.JumpClock(n.world.clock.Scaled(d)) })
 }
 
-// LoseKey deletes the lock's key on every server. Connections and all other keys stay, so the servers may be the user's own.
-func (w *World) LoseKey() {
+// LoseKey deletes the lock's key on every server and returns its name. Connections and all other keys stay, so the servers
+// may be the user's own.
+func (w *World) LoseKey() (key string) {
 	w.oracle.Observe(nil)
 	for _, n := range w.Redis {
 		n.LoseKey(w.lockKey)
 	}
 	w.oracle.KeyLost()
+	return w.lockKey
 }
 
 // applyFault changes the server, and has the oracle check what that leaves of the lock.

@@ -92,6 +92,7 @@ func commandOnNode(e trace.Event) string {
 // actions are those that need no details. Package faults has the words for the events of a fault.
 var actions = map[trace.Kind]string{
 	trace.Entered:      i18n.Mark("working"),
+	trace.StillWorks:   i18n.Mark("still working"),
 	trace.Unsubscribed: i18n.Mark("subscription closed"),
 	trace.Told:         i18n.Mark("told: lock lost"),
 	trace.CutOff:       i18n.Mark("cut off from Redis"),
@@ -102,7 +103,7 @@ var actions = map[trace.Kind]string{
 // symbol is drawn before the action in a lane: that of a process that works, or waits.
 func symbol(e trace.Event) string {
 	switch {
-	case e.Kind == trace.Entered:
+	case e.Kind == trace.Entered, e.Kind == trace.StillWorks:
 		return symbols[trace.Working] + " "
 	case faults.EventOf(e.Kind).Waits:
 		return symbols[trace.Standing] + " "
@@ -191,12 +192,11 @@ var orphanConflicts = []trace.ConflictKind{trace.OwnKey, trace.NotReleased, trac
 // there are two, because the race is between them. The result is "" if the process has sent nothing since it acquired
 // the lock.
 //
-// In three cases, the last event often only shows the damage, so the lines are those of the process that the conflict names:
+// In two cases, the last event often only shows the damage, so the lines are those of the process that the conflict names:
 //
 //   - A key locks out its owner, is left behind, or outlives a crash. If the owner has sent nothing since it acquired the
 //     lock, they are its last lines before that, because one of them created the key.
 //   - The run is a sequence of calls. Lines from before the acquisition count too.
-//   - Redis has lost the key, and the next holder enters. The lines are those of the first holder's renewals.
 //
 // If another process has prolonged a crashed owner's lease, the lines are that process's, and end with the command that did it.
 func SourceLines(tr trace.Trace) string {
@@ -211,7 +211,7 @@ func SourceLines(tr trace.Trace) string {
 	end, isSequence := tr[len(tr)-1], tr.Has(trace.Stepped)
 	isOrphan := slices.Contains(orphanConflicts, end.Conflict.Kind)
 	process := end.Actor
-	if isOrphan || (isSequence || tr.Has(trace.KeyLost)) && end.Source == "" {
+	if isOrphan || isSequence && end.Source == "" {
 		process = cmp.Or(end.Conflict.Process, process)
 	}
 	before, last := lastCommands(sinceAcquisition(tr, process), process)
