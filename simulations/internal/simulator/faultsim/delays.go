@@ -44,6 +44,22 @@ func (r *roundTrip) awaitSlowReply() {
 	r.await(r.readingSince()+slowReply, trace.ReplyArrived)
 }
 
+// DelayReply delays one reply by d: that to the first command after which the condition holds.
+func (p *Process) DelayReply(d time.Duration, condition func() bool) {
+	p.network.replyDelay, p.network.delaysReply = p.rt.Clock.Scaled(d), condition
+}
+
+// awaitDelayedReply returns at once, unless DelayReply has chosen this reply.
+func (r *roundTrip) awaitDelayedReply() {
+	p := r.process
+	if p.network.delaysReply == nil || !p.network.delaysReply() {
+		return
+	}
+	p.network.delaysReply = nil
+	p.Record(trace.Event{Kind: trace.ReplyDelayed})
+	r.await(p.rt.Now()+p.network.replyDelay, trace.ReplyArrived)
+}
+
 // readingSince is when the read timeout of the client has begun. A process that waited for its turn was either paused,
 // and has sent the command only now, or the network has delayed it. The latter is possible only within the timeout.
 func (r *roundTrip) readingSince() time.Duration {

@@ -16,7 +16,7 @@ type Driver interface {
 	// ReplyTimeout returns how long a client waits for a lost reply; 0: the connection breaks at once.
 	ReplyTimeout(redis.Cmder) time.Duration
 	// ReplyDelay returns how long the reply to the last command of a process takes, which was sent at that time. A delay
-	// is either part of a race, or keeps a loop without a sleep from stopping the clock.
+	// keeps a loop without a sleep from stopping the clock.
 	ReplyDelay(p *Process, sent time.Duration) time.Duration
 	// Waits reports whether the current call of a process may wait for other processes.
 	Waits(*Process) bool
