@@ -56,6 +56,7 @@ type Race struct {
 	Solution   string        // the first lock that holds in it: the number of a stage, or "fenced"; "": no stage is about it
 	RealTTL    time.Duration // see Lease; 0: a tenth of the TTL
 	Watchdog   bool          // only for locks that renew their lease
+	EarlyLoss  bool          // the lock may report a loss while it still owns the key
 	Sequence   bool          // one of races.FixedSequences
 	OneProcess bool          // its lock objects are in one process, and share the variables of the lock's package
 
@@ -90,7 +91,7 @@ func (r Race) For(traits Traits) world.Scenario {
 			}
 			// In the simulation, the explorer and the sequences find a loss that is reported without cause. A race about the
 			// watchdog gives it a cause.
-			if traits.RealTime && traits.Notifies && r.About == oracle.Exclusion && !r.Watchdog {
+			if traits.RealTime && traits.Notifies && r.About == oracle.Exclusion && !r.Watchdog && !r.EarlyLoss {
 				w.Check(oracle.Told)
 			}
 			r.StoryFor(w, traits)

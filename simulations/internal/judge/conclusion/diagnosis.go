@@ -38,6 +38,9 @@ func (c Conclusion) lackedStage(violation findings.Finding) (solution string) {
 		inLastMoment(violation) || inReentry(violation) || acceptsFailedTry(violation) || trustsOwnState(violation) {
 		return "" // no lesson shows these, so the result names the fix
 	}
+	if failsInSecondAttempt(violation) {
+		return "4"
+	}
 	event := violation.Conflict()
 	if race, _ := races.Find(violation.Race); c.Renews != nil && byWatchdog(violation) && !race.OneProcess {
 		return "5"

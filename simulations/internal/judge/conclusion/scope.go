@@ -169,9 +169,10 @@ func (c Conclusion) racesNotPlayed() (reasons []string, names map[string][]strin
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
 		race, _ := races.Find(f.Race)
 		_, played := c.Race(f.Race)
+		lacksLock := race.Waits && !slices.Contains(c.Methods, "Lock")
 		lacksContext := race.Renews && !slices.Contains(c.Methods, "Context")
 		lacksWatchdog := race.Watchdog && c.Renews == nil
-		lacksMethod := f.Verdict == verdict.NotOffered && (race.Waits || lacksContext || lacksWatchdog || f.Cause == cause.RunsInRealTime)
+		lacksMethod := f.Verdict == verdict.NotOffered && (lacksLock || lacksContext || lacksWatchdog || f.Cause == cause.RunsInRealTime)
 		lacksReentry := f.Verdict == verdict.NotOffered && f.Race == races.ReentryPause.Name
 		if played || lacksMethod || lacksReentry || f.Reason == "" || slices.Contains(names[f.Reason], f.Race) {
 			continue

@@ -30,6 +30,7 @@ const RenewingPrefix = "renewing: "
 type renewingLock struct {
 	*redis.Client
 	bug, key, token string
+	keptToken       string // for the next wait
 	held            bool
 	waits           bool // the latest acquisition was a call of "lock"
 	period          time.Duration
@@ -101,6 +102,9 @@ func runRenewingProgram(bug string) {
 func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool, error) {
 	if ttl < durationFrom("REFUSE_UNDER") {
 		return false, fmt.Errorf("a TTL of %s is too short", ttl)
+	}
+	if limit > 0 && (l.bug == KeepsAbandonedToken || l.bug == DropsAbandonedToken) {
+		return l.waitImpatiently(ctx, ttl, limit), nil
 	}
 	if l.held && l.reenter(ctx, ttl) {
 		return true, nil

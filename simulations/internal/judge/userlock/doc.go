@@ -24,6 +24,11 @@
 // watchdog and Context (or "lost") runs these races. If the holder also misses another loss, such as an expiry, the result
 // shows that run and its consequence instead, with the advice for both.
 //
+// In the race wait-again, Lock times out after Redis has granted the lock, but before the reply arrives. The caller then calls
+// Lock again on the same object. That call may fail, but if it succeeds, a late release of the first attempt must not let another
+// process in. So an abandoned attempt takes its owner token with it, and the next call needs a new one. A Lock that waits for its
+// last reply passes. The race doesn't abandon a TryLock, and it misses a release that comes over two seconds after the second call.
+//
 // If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
 // commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.
 //

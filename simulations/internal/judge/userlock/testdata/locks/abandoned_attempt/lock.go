@@ -1,5 +1,5 @@
-// Package lock returns from Lock when the context ends, while an attempt may still be in flight. It is right:
-// a goroutine waits for the late reply, and releases the lock if the attempt succeeded.
+// Package lock returns from Lock when the context ends, while an attempt may still be in flight. A goroutine
+// waits for the late reply and releases the lock. That leaves no key behind, but the next call has the same token.
 package lock
 
 import (

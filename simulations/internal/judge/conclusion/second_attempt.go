@@ -1,0 +1,72 @@
+package conclusion
+
+import (
+	"slices"
+	"strings"
+
+	"redislocklab/simulations/internal/check/races"
+	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/support/i18n"
+)
+
+// A lock that keeps its owner token after a failed call can make two mistakes in the next one. The optional part of lesson 4
+// explains both.
+
+// remarkOnSecondAttempt names the mistake and its remedy. It is "" if the run shows neither.
+func remarkOnSecondAttempt(f findings.Finding) string {
+	switch {
+	case releasesSecondWait(f):
+		return i18n.Text("A's first Lock timed out and released its attempt later. That release deleted the key of A's second Lock. " +
+			"An abandoned attempt must take its owner token with it and release only that token, so the next call needs a new one.")
+	case keepsLeaseOfFailedCall(f):
+		return i18n.Text("The retry succeeded with the key of the failed call, but the key kept its old expiry time. " +
+			"A retry that recognizes its own key must also restart the lease, which SET NX GET doesn't do.")
+	}
+	return ""
+}
+
+// failsInSecondAttempt reports whether the run shows one of the two mistakes.
+func failsInSecondAttempt(f findings.Finding) bool {
+	return releasesSecondWait(f) || keepsLeaseOfFailedCall(f)
+}
+
+// releasesSecondWait reports whether wait-again has two holders because the first one's own command has freed the lock.
+func releasesSecondWait(f findings.Finding) bool {
+	conflict := f.Conflict().Conflict
+	if f.Race != races.WaitAgain.Name || f.Invariant != oracle.Exclusion || conflict.Kind != trace.Overlap {
+		return false
+	}
+	run := f.Run.Trace
+	for i, before := range slices.Backward(run[:len(run)-1]) {
+		if before.Owner == conflict.Process {
+			return run[i+1].Actor == conflict.Process
+		}
+	}
+	return false
+}
+
+// keepsLeaseOfFailedCall reports whether a lease expires during the work of a process that got its key in a failed call. A
+// later call of that process has asked Redis and succeeded, but has left the lease as it was.
+func keepsLeaseOfFailedCall(f findings.Finding) bool {
+	if f.Run == nil || f.Invariant != oracle.Told && f.Invariant != oracle.Exclusion {
+		return false
+	}
+	var set trace.Event // with which the current lease began
+	var failed, retried bool
+	for _, e := range f.Run.Trace {
+		switch {
+		case e.Kind == trace.LeaseEnded && retried && e.DoingOf(set.Owner) != trace.Nothing:
+			return true
+		case e.Owner != set.Owner || e.Ends != set.Ends:
+			set, failed, retried = e, false, false
+		case e.Actor != set.Owner:
+		case e.Kind == trace.Failed:
+			failed = !strings.HasSuffix(e.Call, "Unlock") // a sequence names the object, too
+		case e.Kind == trace.Entered:
+			retried = failed && e.Call == "" && e.At > set.At // at the same instant, a restart would not show
+		}
+	}
+	return false
+}
