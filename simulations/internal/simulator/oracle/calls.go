@@ -14,10 +14,19 @@ import (
 func (o *Oracle) BeginAcquire(h *Holder) {
 	h.Owned, h.HadLock = o.owner == h, o.owner == h
 	h.TakenBy, h.Delayed = nil, false
-	h.silentCall = "TryLock"
+	h.acquiring, h.silentCall = true, "TryLock"
 	if h.Waits {
 		h.silentCall = "Lock"
 	}
+}
+
+// StaysDelayed reports whether h keeps its excuse for an early loss although its next command is on time. A lease counts
+// from the start of the attempt, so the later commands of TryLock or Lock can't make up for the time that it has lost.
+// A new attempt, which Lock begins after each wait, has no excuse unless an earlier one has already acquired the lock late.
+func (o *Oracle) StaysDelayed(h *Holder, attemptBegan time.Duration) bool {
+	attemptIsLate := o.clock() > attemptBegan+o.slack
+	acquiredLate := o.owner == h && h.Acquired > h.asked+o.slack
+	return h.Delayed && h.acquiring && (attemptIsLate || acquiredLate)
 }
 
 // Executed reports that Redis has carried out a command of h.
@@ -39,7 +48,7 @@ func (o *Oracle) Returned(h *Holder, sent bool) {
 	} else {
 		h.LostOne = false
 	}
-	h.Believes = h.Inside
+	h.acquiring, h.Believes = false, h.Inside
 }
 
 // Acquired reports that the lock of h was acquired, and h enters the critical section.

@@ -16,6 +16,7 @@ type Holder struct {
 	Waits     bool          // in Lock
 	BudgetEnd time.Duration // when the time limit of that wait ends
 
+	acquiring  bool   // in TryLock or Lock
 	silentCall string // "TryLock" or "Lock" if its last attempt has sent no command; read only when that call returns
 
 	Far       bool // its connection to Redis is slow or interrupted
@@ -65,8 +66,8 @@ type Holder struct {
 	LostOne bool
 
 	// Delayed excuses a loss that was reported too early: the last command or its reply was lost or
-	// late, or the process has been paused since. Reset by the next command that is on time, and by a
-	// call of TryLock or Lock.
+	// late, or the process has been paused since. Reset by a call of TryLock or Lock, and by the next command
+	// that is on time, unless the call that was delayed sends it (see StaysDelayed).
 	Delayed bool
 }
 

@@ -59,7 +59,8 @@ func (o observer) Departs(p *faultsim.Process, step *faultsim.Step) {
 		a.pausedUntil = now
 		o.oracle.ShowPause(&a.holder, step.Since)
 	}
-	a.holder.Delayed = now > step.Since+o.clock.Slack() || p.Far() || p.LosesRequest()
+	isLate := now > step.Since+o.clock.Slack() || p.Far() || p.LosesRequest()
+	a.holder.Delayed = isLate || o.oracle.StaysDelayed(&a.holder, a.attemptBegan)
 	if step.Context.Err() != nil { // the client nearly always refuses to send it, so the lock may return late
 		a.sentLate = now
 	}
