@@ -18,8 +18,24 @@ import (
 // tokenInKey returns the token that the key of the lock has. If there is none, the rule does not apply.
 func (rt *ruleTest) tokenInKey() string {
 	value := rt.observer.Get(rt.ctx, rt.key()).Val()
-	rt.hasNoToken = len(value) < trace.MinTokenLength
+	rt.hasNoToken = len(value) < trace.LongTokenLength && !rt.isShortToken(value)
 	return value
+}
+
+// isShortToken reports whether a lock with another name stores another value. The value alone can't show that, because
+// a random token may consist of letters only, like the word "placeholder". The transcript omits these commands.
+func (rt *ruleTest) isShortToken(value string) bool {
+	const shortest = 8 // 63 random bits practically never need fewer characters
+	if len(value) < shortest {
+		return false
+	}
+	name := rt.name + " 2"
+	other := rt.subject.New(rt.connect(), name)
+	if taken, _ := other.TryLock(rt.ctx, lease); !taken {
+		return false
+	}
+	defer func() { _ = other.Unlock(rt.ctx) }() // other rules check its result
+	return rt.observer.Get(rt.ctx, rt.subject.KeyOf(name)).Val() != value
 }
 
 // wholeToken checks that Unlock compares the whole token: one that differs in its last letter is
@@ -57,14 +73,40 @@ func (rt *ruleTest) newToken() {
 		random := i18n.Text("two random tokens, such as rand.Text() from crypto/rand") // "different" would invite a counter
 		rt.check(first != second, i18n.Mark("tokens of two acquisitions"), random,
 			i18n.Sprintf("the token %s twice, in A's first and second acquisitions", rt.transcript.show(first)))
-		rt.check(len(second) >= trace.MinTokenLength, i18n.Mark("owner token"),
-			i18n.Text("a long random token, such as rand.Text() from crypto/rand"),
-			i18n.Sprintf("%s. Another process can create the same token, for example because two containers "+
-				"can have the same process ID", second))
+		if len(second) < trace.LongTokenLength {
+			rt.variesEnough(p, second)
+		}
 		other := rt.nextToken(rt.process()) // a counter begins with the same value in every process
 		rt.check(other != first, i18n.Mark("first tokens of two processes"), random,
 			i18n.Sprintf("the token %s twice, in A's and B's first acquisitions", rt.transcript.show(first)))
 	}
+}
+
+// variesEnough checks that a short token has enough characters that change, unlike a process ID with a counter. Random
+// tokens may be shorter or begin alike by chance, in fewer than one of three attempts, so a single success is enough.
+func (rt *ruleTest) variesEnough(p *process, earlier string) {
+	const attempts = 32
+	var token string
+	for range attempts {
+		if token = rt.nextToken(p); changedLength(earlier, token) >= trace.MinTokenLength {
+			return
+		}
+	}
+	rt.fail(i18n.Mark("owner token"),
+		i18n.Sprintf("a token with at least %d random characters, such as rand.Text() from crypto/rand", trace.MinTokenLength),
+		i18n.Sprintf("the token %s, which is too short. Only the part that changes between acquisitions counts, "+
+			"because another process can have the same host name or process ID", printable(token)))
+}
+
+// changedLength returns the length of token without the beginning and the end that it shares with earlier.
+func changedLength(earlier, token string) int {
+	for earlier != "" && token != "" && earlier[0] == token[0] {
+		earlier, token = earlier[1:], token[1:]
+	}
+	for earlier != "" && token != "" && earlier[len(earlier)-1] == token[len(token)-1] {
+		earlier, token = earlier[:len(earlier)-1], token[:len(token)-1]
+	}
+	return len(token)
 }
 
 // nextToken acquires the lock, and releases it again.

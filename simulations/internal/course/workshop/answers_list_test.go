@@ -172,7 +172,7 @@ var answers = []answer{
 		{"const constantToken = \"unique\"", "var constantToken = strconv.Itoa(os.Getpid())"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"os\"\n\t\"strconv\"\n"},
 	}, story: "two random tokens, such as rand.Text() from crypto/rand, got the token 1001 twice, in A's first and second"},
-	{exercise: 7, name: "the process ID and a counter", breaks: "the contract", story: "the same process ID", edits: []edit{
+	{exercise: 7, name: "the process ID and a counter", breaks: "the contract", story: "is too short", edits: []edit{
 		{"const constantToken = \"unique\"", "var count int"},
 		{"token := constantToken", "count++\n\ttoken := fmt.Sprintf(\"%d-%d\", os.Getpid(), count)"},
 		{"\t\"context\"\n", "\t\"context\"\n\t\"fmt\"\n\t\"os\"\n"},

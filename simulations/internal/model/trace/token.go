@@ -15,28 +15,40 @@ import (
 //   - TokensIn rejects them. Package embedded reuses the effects of a script for other tokens. If it took a number for a
 //     token, it would reuse what the script has calculated with another one. A token that it misses costs only time.
 
-// MinTokenLength is the length from which on a value counts as random.
-const MinTokenLength = 16
+const (
+	// MinTokenLength is how many characters 63 random bits need in base 64, the shortest of the usual encodings.
+	MinTokenLength = 11
+	// LongTokenLength is the length from which on any value counts as random. A shorter one may be a name or a time.
+	LongTokenLength = 16
+)
 
-// MayBeToken reports whether an argument of a command is a token. It also accepts numbers of MinTokenLength
-// characters, and shorter values that are neither numbers nor words. Longer than any token is a script.
+// LooksRandom reports whether a value is long, or is a word of at least MinTokenLength characters with letters and digits.
+func LooksRandom(value string) bool {
+	isMixed := strings.ContainsFunc(value, unicode.IsLetter) && strings.ContainsFunc(value, unicode.IsDigit)
+	isShortToken := len(value) >= MinTokenLength && isMixed && !strings.ContainsFunc(value, separatesWords)
+	return isShortToken || len(value) >= LongTokenLength
+}
+
+func separatesWords(r rune) bool {
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_+/=-", r)
+}
+
+// MayBeToken reports whether an argument of a command is a token. It also accepts numbers of LongTokenLength characters,
+// words of MinTokenLength letters, and shorter values that are neither numbers nor words. Longer than any token is a script.
 func MayBeToken(arg string) bool {
-	if len(arg) >= MinTokenLength {
+	if len(arg) >= LongTokenLength {
 		return len(arg) <= 256
 	}
 	_, err := strconv.ParseInt(arg, 10, 64)
 	isNumber, isWord := err == nil, strings.TrimFunc(arg, unicode.IsLetter) == ""
-	return len(arg) >= 8 && !isNumber && !isWord
+	return len(arg) >= 8 && !isNumber && (!isWord || len(arg) >= MinTokenLength)
 }
 
 // TokensIn returns the tokens in a text that a script sees, without duplicates. It rejects numbers, and
 // words that the script contains itself. If one token begins with another, the longer one comes first.
 func TokensIn(text, script string) []string {
-	separator := func(r rune) bool {
-		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_+/=-", r)
-	}
-	words := slices.DeleteFunc(strings.FieldsFunc(text, separator), func(word string) bool {
-		if len(word) < MinTokenLength {
+	words := slices.DeleteFunc(strings.FieldsFunc(text, separatesWords), func(word string) bool {
+		if !LooksRandom(word) {
 			return true
 		}
 		_, err := strconv.ParseFloat(word, 64)

@@ -17,6 +17,13 @@ func TestWhatCountsAsAToken(t *testing.T) {
 		{"MIZCXJRVTLAHTXQAWNBZFPDKQE", true, true}, // it may have no digit
 		{"0f8fad5b-d9cb-469f-a165-70867728950e", true, true},
 		{"1700000000000000000", true, false}, // a token, or a time
+		{"3f09c1e5b7d2a48", true, true},      // 63 bits in hex, base 36 and base 64
+		{"1y2p0ij32e8e7", true, true},
+		{"f_9x-Qz3LkA", true, true},
+		{"f/9x+Qz3LkA=", true, true},
+		{"fKwxpQzrLkA", true, false}, // a token, or a word
+		{"946684800000-0", true, false},
+		{"10000000000", false, false},
 		{"a3f09c1e", true, false},
 		{"A's token", true, false},
 		{"10000", false, false},

@@ -10,13 +10,27 @@ import (
 
 // A token can be an argument of its own, or the end of a key.
 func TestTokensAreLabelledWithTheirOwner(t *testing.T) {
-	const text = "0f8fad5bd9cb469fa16570867728950e"
+	for _, text := range []string{"0f8fad5bd9cb469fa16570867728950e", "1y2p0ij32e8e7", "f_9x-Qz3LkA"} {
+		requireLabelled(t, text)
+	}
+}
+
+func requireLabelled(t *testing.T, text string) {
 	for _, argument := range []string{text, "latch:lock:{order}:" + text} {
 		w := &World{lockName: "order", tokens: map[string]sentToken{}}
 		w.registerTokens(&Actor{Name: "A"}, redis.NewCmd(t.Context(), "eval", "return 1", 1, argument, "lock:{order}:waiting-processes"))
 		require.Len(t, w.tokens, 1)
 		require.Equal(t, "lock:{order}:A's", w.labelToken("lock:{order}:"+text))
 		require.Equal(t, "lock:{order}", w.labelToken("lock:{order}"))
+	}
+}
+
+func TestOnlyRandomRepliesAreShownAsTokens(t *testing.T) {
+	for reply, want := range map[string]string{
+		"f_9x-Qz3LkA": "a token", "1y2p0ij32e8e7": "a token",
+		"unavailable": "unavailable", `{"count":1}`: `{"count":1}`, "10000000000": "10000000000",
+	} {
+		require.Equal(t, want, labels{&World{}}.Reply(nil, reply))
 	}
 }
 
