@@ -30,6 +30,7 @@ func Main(args []string) {
 		args = argumentsFromMake(call)
 	}
 	args = applySettings(args, os.Stderr)
+	commands.RemoveAddressCopies()
 	beginsWithOption := len(args) > 0 && strings.HasPrefix(args[0], "-")
 	if beginsWithOption || slices.Contains(args, "--help") || slices.Contains(args, "-h") {
 		args = []string{"help"}

@@ -41,7 +41,7 @@ func testSeats(ctx context.Context, root, variant string, timeout time.Duration)
 	command := exec.CommandContext(ctx, "go", "test", "-json", "-vet=off", "-count=1", "-run="+selected, "-skip=", "-list=", "-failfast=false",
 		"-timeout="+timeout.String(), "-overlay="+overlay, "./"+seatsFolder)
 	command.Dir, command.WaitDelay = root, 5*time.Second
-	command.Env = append(command.Environ(), "GOWORK=off", "LOCKTEST_SCHEDULE=")
+	command.Env = append(command.Environ(), "GOWORK=off", "LOCKTEST_SCHEDULE=", "REDIS_URL=")
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) } // lets go remove its temporary files
 	events, err := command.Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(events) == 0 {

@@ -216,7 +216,9 @@ func BuildTogether(ctx context.Context, temp string, locks []Lock) ([]Program, e
 func starts(ctx context.Context, path string) bool {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	tests, err := exec.CommandContext(ctx, path, "-test.list=.").Output()
+	list := exec.CommandContext(ctx, path, "-test.list=.")
+	list.Env = append(list.Environ(), "REDIS_URL=")
+	tests, err := list.Output()
 	return err == nil && bytes.Contains(tests, []byte("TestJudge"))
 }
 

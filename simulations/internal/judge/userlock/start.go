@@ -44,6 +44,8 @@ func (p *executable) command(ctx context.Context, r examine.Request) (*exec.Cmd,
 	}
 	if r.Program != "" {
 		child.Env = append(child.Env, "TMPDIR="+p.temp, "TMP="+p.temp)
+	} else if r.Word == "" && r.Test == "" { // the lock has no use for the server, although a user's own test may need it
+		child.Env = append(child.Env, "REDIS_URL=")
 	}
 	child.WaitDelay = 10 * time.Second // for processes that the lock may have started, which keep the output open
 	return child, nil
