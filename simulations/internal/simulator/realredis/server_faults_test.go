@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/beyond"
+	"redislocklab/simulations/beyond/fenced"
 	"redislocklab/simulations/internal/check/contract"
 	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/locks"
@@ -120,6 +121,23 @@ func TestServerIsPausedForLongerThanTheLease(t *testing.T) {
 		x.NoError(context.Cause(b.Context()))
 		x.NoError(b.unlock())
 	})
+}
+
+// The counter has no TTL, so it is the allkeys policies that may delete it, even on a server that keeps every write.
+func TestEvictionOfTheFencingCounter(t *testing.T) {
+	ctx, client := t.Context(), autoClose(t, realredis.Start(t, persistent...).Client())
+	set := func(option, value string) { require.NoError(t, client.ConfigSet(ctx, option, value).Err()) }
+	for policy, want := range map[string]int64{"noeviction": 101, "allkeys-lru": 1} {
+		lock := fenced.New(client, policy)
+		require.NoError(t, client.Set(ctx, "lock:{"+policy+"}:fence", 100, 0).Err())
+		set("maxmemory-policy", policy)
+		set("maxmemory", "1")
+		require.ErrorContains(t, client.Set(ctx, "cache", "data", 0).Err(), "OOM")
+		set("maxmemory", "0")
+		require.True(t, contract.Takes(t, lock, time.Hour))
+		require.Equal(t, want, lock.FencingToken(), policy)
+		require.NoError(t, lock.Unlock(ctx))
+	}
 }
 
 // A lock is a key with a TTL. When the memory is full, every policy except noeviction may delete it.
