@@ -25,6 +25,8 @@ type arguments struct {
 	lock   string // a lock of the user: its folder, or a value of commands.Program or commands.Java
 	run    string // a race or a schedule
 
+	runVariable string // the name that the user gave run: see commands.RunVariable
+
 	race, schedule, moves                      string
 	actors, expiries, faults, promises, sample string
 	handler, situation                         string

@@ -136,6 +136,7 @@ func (l *Lab) Run(args []string, colours markdown.Colours) error {
 	}
 	defer l.limitTime(command)()
 	named := nameArguments(command, values)
+	named.runVariable = commands.RunVariable(args)
 	command.OwnScreen = command.OwnScreen || named.format == "json" // the prompt of a pager would be part of the object
 	l.prepareScreen(command)
 	err = run[command.Name](l, named)

@@ -56,8 +56,10 @@ func (l *Lab) replayLock(args arguments) error {
 	}
 	if _, err := races.Find(args.run); err == nil {
 		lock.Race = args.run
-	} else {
+	} else if meansSchedule(args) {
 		lock.Schedule = args.run
+	} else {
+		return err
 	}
 	if args.actors == "" {
 		lock.Bounds.Actors = 0 // as many as the schedule names
@@ -83,6 +85,19 @@ func (l *Lab) replayLock(args arguments) error {
 		}
 	}
 	return l.printRun(args.run, c.Folder, last.Verdict.Word(), last.Story)
+}
+
+// meansSchedule reports whether a run that is not a known race was meant as a schedule. The variable's name decides, except
+// that RACE also accepts a well-formed schedule.
+func meansSchedule(args arguments) bool {
+	switch args.runVariable {
+	case "SCHEDULE":
+		return true
+	case "RACE":
+		_, err := explorer.ParseSchedule(strings.TrimSuffix(args.run, schedule.RetrySuffix))
+		return err == nil || strings.Contains(args.run, ":") // a sequence of calls and a rule have a colon
+	}
+	return commands.IsSchedule(args.run)
 }
 
 // printWithoutRun explains why there is no run to show. A lock that ends the process breaks the promise sound:

@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/check/schedule"
 	"redislocklab/simulations/internal/support/testlevel"
+	"redislocklab/simulations/internal/ui/commands"
 )
 
 // requireReplays runs a command that breaks a lock, and then each replay command that it has printed.
@@ -25,6 +26,32 @@ func requireReplays(t *testing.T, lab testLab, want error, command string) (outp
 		require.Contains(t, lab.run(nil, strings.Fields("replay "+args)...), ": BROKEN", "%s: %s", command, args)
 	}
 	return output
+}
+
+// The list appears before the lock is built or started, so these locks need not exist.
+func TestReplayListsTheRacesAfterAMistypedOne(t *testing.T) {
+	for _, lock := range []string{"LOCK=./lock", "PROGRAM=./adapter", "JAVA_LOCK=Adapter"} {
+		for _, race := range []string{"RACE=key_lost", "race=gcpause", "RACE=Dead-connection", "RACE=CRASH", "RACE=2", "key_lost"} {
+			err := newLab(t).Run([]string{"replay", lock, race}, false)
+			require.ErrorContains(t, err, "RACE is one of:\n  crash-before-expire\n", "%s %s", lock, race)
+			require.ErrorContains(t, err, "\n  key-lost")
+		}
+	}
+}
+
+// A mistyped schedule must get the message about schedules, and a well-formed one works under either name.
+func TestReplayRecognizesSchedules(t *testing.T) {
+	for _, word := range []string{
+		"SCHEDULE=aaatba", "schedules=key_lost", "SCHEDULE=AXB", "AXB", "AAAtBA", "rule:two-names",
+		"RACE=AAAtBA", "RACE=AAAtBA+", "RACE=Seq:a1.try,a1.unlock", "RACE=rule:two-names",
+	} {
+		words := []string{"replay", "LOCK=./lock", word}
+		command, values, err := commands.Parse(words)
+		require.NoError(t, err)
+		args := nameArguments(command, values)
+		args.runVariable = commands.RunVariable(words)
+		require.True(t, meansSchedule(args), word)
+	}
 }
 
 func TestSchedulesOfExplorationsReplay(t *testing.T) {

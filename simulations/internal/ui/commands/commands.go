@@ -164,6 +164,16 @@ func IsSchedule(run string) bool {
 	return strings.IndexAny(run, "ABCD") == 0 || strings.Contains(run, ":")
 }
 
+// RunVariable returns the name that a command line gives its run: "RACE", "SCHEDULE", or "" if the value has no name.
+func RunVariable(words []string) string {
+	for _, word := range respell(words) {
+		if name := variable(word); slices.Contains(run.variables(), name) {
+			return name
+		}
+	}
+	return ""
+}
+
 // programLine returns the shortest form of the same command for the lab's program. It returns "" for a target that
 // runs other programs, and for an empty argument: PowerShell does not pass one on.
 func (c Command) programLine(name string, args []string) string {
