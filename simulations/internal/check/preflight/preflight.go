@@ -129,7 +129,10 @@ func lockOf(subject locks.Subject, process int, client redis.UniversalClient) lo
 	return subject.Holder(slices.Repeat([]redis.UniversalClient{client}, subject.Servers()), "any")
 }
 
-func (seen *Result) decide(report verdict.Report) { seen.Said = &report }
+func (seen *Result) decide(report verdict.Report) {
+	report.Preflight = true
+	seen.Said = &report
+}
 
 // notJudged says why the lock cannot be judged.
 func (seen *Result) notJudged(why cause.Cause, reason string) {

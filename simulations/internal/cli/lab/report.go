@@ -111,6 +111,9 @@ func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page 
 	}
 	for _, f := range c.Explorations {
 		run := r.run(f)
+		if run.Preflight && run.Verdict == verdict.Broken { // the search never began
+			continue
+		}
 		run.Search = i18n.Sprintf("%s, in %s", promiseNames(f, f.Checked...), f.Bounds)
 		page.Orders = append(page.Orders, run)
 	}
@@ -121,12 +124,13 @@ func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page 
 			continue
 		}
 		highlight := report.Highlight{Title: f.Run.Violation.String() + " " + consequenceOf(f), Runs: []report.Run{run}}
+		playedRace := f.Race != "" && !run.Preflight
 		for _, row := range table.Rows {
 			if c.Renews != nil { // without a watchdog, stage 3 does less work in some races
 				row = row[len(row)-1:]
 			}
 			for _, other := range row {
-				if f.Race != "" && other.Race == f.Race && other.Verdict == verdict.Holds && len(highlight.Runs) == 1 {
+				if playedRace && other.Race == f.Race && other.Verdict == verdict.Holds && len(highlight.Runs) == 1 {
 					highlight.Runs = append(highlight.Runs, other)
 				}
 			}

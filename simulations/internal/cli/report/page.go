@@ -109,6 +109,10 @@ func pageTemplates() *template.Template {
 		"parts": func(name string) []string { return namePart.FindAllString(name, -1) },
 		"note":  func(t Table) string { return t.note },
 
+		"schedules": func(n int) string {
+			return i18n.Count(n, i18n.Mark("0 schedules"), i18n.Mark("1 schedule"), i18n.Mark("%d schedules"))
+		},
+
 		"narrate":          said.add,
 		"sentences":        func() []string { return said.sentences }, // call it after the last run
 		"narrateViolation": narrateViolation,

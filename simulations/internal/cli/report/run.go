@@ -72,6 +72,9 @@ func (s Run) Picture() picture.Picture { return picture.Of(s.Trace, s.Verdict ==
 // Sentence says what happens, what the promise means, and how it was broken.
 func (s Run) Sentence() string {
 	what := i18n.Capitalize(i18n.Lookup(s.What))
+	if s.Preflight {
+		what = i18n.Text("The lock already failed the first check, which tries it without any fault, so this run shows that check")
+	}
 	switch {
 	case s.Verdict == verdict.Broken:
 	case s.About == "":
@@ -92,6 +95,10 @@ func (s Run) Sentence() string {
 // meaningOf says what a promise means in this run. In dead-connection, the violation names no earlier command, so the
 // meaning says which one it is.
 func (s Run) meaningOf(promise oracle.Invariant) string {
+	if promise == oracle.Sound { // the oracle describes only the promises that a lock can choose
+		return i18n.Text("a process can acquire the lock when it is free, no call panics or runs forever, " +
+			"and no goroutine, command or key is left behind.")
+	}
 	meaning := promise.MeaningIn(s.Trace)
 	if s.Race == "dead-connection" && promise == oracle.Honest {
 		return i18n.Sprintf("%s So a holder must not lose its lock just because one of its own renewals hangs.", meaning)

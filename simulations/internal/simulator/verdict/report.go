@@ -76,6 +76,9 @@ type Report struct {
 	States    int              `json:"states,omitempty"`    // the different states that they lead through
 	Runs      int              `json:"runs,omitempty"`      // executed to visit all states
 	Commands  int              `json:"commands,omitempty"`  // sent in all these runs
+
+	// Preflight means that the checks of package preflight gave this result, so the race or the search never began.
+	Preflight bool `json:"preflight,omitempty"`
 }
 
 // Of returns the report on the run in w, which has ended.
