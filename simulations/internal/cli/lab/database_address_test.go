@@ -64,8 +64,9 @@ func TestProgramNeverSeesTheTypedAddress(t *testing.T) {
 	p.write("Makefile", "FLAVOUR = default\nadapter: ; @env >> \"$$SEEN\"; echo $(REDIS_URL)\n")
 	program := "PROGRAM=env >> \"$$SEEN\"; make -C '" + p.folder + "' adapter"
 	for _, line := range []string{
-		"judge REDIS_URL=", "judge REDIS_URL:=", "judge redis_url=", "judge Redis-URL=", "judge REDISURLS=", "judge -j2 REDIS_URL=",
-		"report REDIS_URL=", "replay RACE=misdelete REDIS_URL=", "replay SCHEDULE=AB redis-url=", "play MOVES=A REDIS_URL=",
+		"judge REDIS_URL=", "judge REDIS_URL:=", "judge redis_url=", "judge Redis-URL=", "judge REDISURLS=",
+		"judge -j2 REDIS_URL=", "report REDIS_URL=", "replay RACE=misdelete REDIS_URL=",
+		"replay SCHEDULE=AB redis-url=", "play MOVES=A REDIS_URL=",
 	} {
 		seen, leaks := p.runMake(append(strings.Fields(line+p.url), program, "FLAVOUR=my own", "REDIS_PORT=typed")...)
 		require.Empty(t, leaks, line)

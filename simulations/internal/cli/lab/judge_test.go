@@ -29,7 +29,7 @@ func TestJudgeOutput(t *testing.T) {
 	golden.Require(t, "judge", text+"\n"+lab.run(exitStatus(1), "judge", "stage2_owner_token", "2", "1", "0", "", "", "", "all"))
 	story := text[strings.Index(text, "    clock"):strings.Index(text, "  Consequence")]
 	require.Contains(t, lab.run(nil, "replay-lock", "stage2_owner_token", "AAAtBA")+"\n", story, "a replay must print the same run")
-	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "SCHEDULE=nonsense"}, false), "is not a schedule")
+	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "SCHEDULE=no"}, false), "is not a schedule")
 	require.ErrorContains(t, lab.Run([]string{"replay-lock", "stage2_owner_token", "AAAAAAAAAAA"}, false), "is not enabled")
 }
 

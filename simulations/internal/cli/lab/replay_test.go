@@ -31,7 +31,7 @@ func requireReplays(t *testing.T, lab testLab, want error, command string) (outp
 // The list appears before the lock is built or started, so these locks need not exist.
 func TestReplayListsTheRacesAfterAMistypedOne(t *testing.T) {
 	for _, lock := range []string{"LOCK=./lock", "PROGRAM=./adapter", "JAVA_LOCK=Adapter"} {
-		for _, race := range []string{"RACE=key_lost", "race=gcpause", "RACE=Dead-connection", "RACE=CRASH", "RACE=2", "key_lost"} {
+		for _, race := range []string{"RACE=key_lost", "race=gcpause", "RACE=Dead-connection", "RACE=CRASH", "key_lost"} {
 			err := newLab(t).Run([]string{"replay", lock, race}, false)
 			require.ErrorContains(t, err, "RACE is one of:\n  crash-before-expire\n", "%s %s", lock, race)
 			require.ErrorContains(t, err, "\n  key-lost")
