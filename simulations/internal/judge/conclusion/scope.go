@@ -40,7 +40,9 @@ func (c Conclusion) tested() (sentences []string) {
 			played[f.Race] = true
 		}
 	}
-	if len(played) > 0 {
+	if len(played) == 1 {
+		sentences = append(sentences, i18n.Text("1 race."))
+	} else if len(played) > 1 {
 		sentences = append(sentences, i18n.Sprintf("%d races.", len(played)))
 	}
 	if last := c.lastExploration(); last.Verdict == verdict.Holds {
