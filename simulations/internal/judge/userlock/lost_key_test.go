@@ -59,6 +59,7 @@ func TestWatchdogThatMissesALostKey(t *testing.T) {
 			require.Equal(t, strings.Fields(test.failed)[1], shown.Race)
 			require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(shown))
 			require.Regexp(t, `(?s)\* Redis loses the key.* -> `+test.reply+` .*A sent .* at lock.go:5[79]`, shown.Story)
+			require.Regexp(t, "^lock.go:5[79]$", shown.Conflict().Source, "the page marks the last step's line")
 			require.Contains(t, adviceOf(c), "In the "+test.failed+", Redis loses the key")
 			require.Equal(t, 1, strings.Count(adviceOf(c), test.advice), adviceOf(c))
 			require.Equal(t, 1, strings.Count(adviceOf(c), "holder through Context"), "the advice is for this form only")

@@ -77,7 +77,7 @@ const (
 	CutOff       Kind = "cut off"       // the process cannot reach Redis
 	Healed       Kind = "healed"        // the process can reach Redis again
 	StillSends   Kind = "still sends"   // Command, although the program of the process has ended
-	StillWorks   Kind = "still works"   // the process is in the critical section long after KeyLost
+	StillWorks   Kind = "still works"   // the process still works long after KeyLost; Command is its last renewal
 	LeaseEnded   Kind = "lease ended"   // it expired
 	StillFree    Kind = "still free"    // the lock, although a process waits for it
 	Detached     Kind = "detached"      // the replica of Node receives no more writes

@@ -139,11 +139,18 @@ func (o *Oracle) KeyLost() {
 
 // MustKnowOfLostKey reports that the promise told is broken if h still works long after KeyLost.
 func (o *Oracle) MustKnowOfLostKey(h *Holder) {
-	if h.Inside {
-		loss := 1 + slices.IndexFunc(o.trace, func(e trace.Event) bool { return e.Kind == trace.KeyLost })
-		o.Record(h, trace.Event{Kind: trace.StillWorks})
-		o.violate(Told, trace.LossNotReported, h, loss, i18n.Sprintf("%s lost the lock but was not told", h.Name))
+	if !h.Inside {
+		return
 	}
+	loss := 1 + slices.IndexFunc(o.trace, func(e trace.Event) bool { return e.Kind == trace.KeyLost })
+	end := trace.Event{Kind: trace.StillWorks}
+	for _, e := range o.trace[loss:] {
+		if e.Actor == h.Name && e.Kind == trace.Carried {
+			end.Command, end.Callers = e.Command, e.Callers
+		}
+	}
+	o.Record(h, end)
+	o.violate(Told, trace.LossNotReported, h, loss, i18n.Sprintf("%s lost the lock but was not told", h.Name))
 }
 
 // updateOwner finds the process that owns the key on most servers. If it did not own the lock before,
@@ -182,7 +189,8 @@ func (o *Oracle) lost(h *Holder) {
 		return
 	}
 	h.Lost = true
-	if h.Inside && !o.Driver.Excuses(h) {
+	judgedLater := o.trace.Has(trace.KeyLost) // such a run is only about the first holder: see MustKnowOfLostKey
+	if h.Inside && !judgedLater && !o.Driver.Excuses(h) {
 		o.violate(Told, trace.LossNotReported, h, o.ownerSince(h), i18n.Sprintf("%s lost the lock but was not told", h.Name))
 	}
 }
