@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/check/appcheck"
+	"redislocklab/simulations/internal/ui/commands"
 )
 
 // Our test joins the reader's files under these names, so that it neither removes their helpers nor clashes with their tests.
@@ -41,7 +42,7 @@ func testSeats(ctx context.Context, root, variant string, timeout time.Duration)
 	command := exec.CommandContext(ctx, "go", "test", "-json", "-vet=off", "-count=1", "-run="+selected, "-skip=", "-list=", "-failfast=false",
 		"-timeout="+timeout.String(), "-overlay="+overlay, "./"+seatsFolder)
 	command.Dir, command.WaitDelay = root, 5*time.Second
-	command.Env = append(command.Environ(), "GOWORK=off", "LOCKTEST_SCHEDULE=", "REDIS_URL=")
+	command.Env = append(commands.WithoutAddress(command.Environ()), "GOWORK=off", "LOCKTEST_SCHEDULE=")
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) } // lets go remove its temporary files
 	events, err := command.Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(events) == 0 {

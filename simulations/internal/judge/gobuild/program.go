@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"redislocklab/simulations/internal/ui/commands"
 )
 
 // The rebuilt packages import these.
@@ -217,7 +219,7 @@ func starts(ctx context.Context, path string) bool {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	list := exec.CommandContext(ctx, path, "-test.list=.")
-	list.Env = append(list.Environ(), "REDIS_URL=")
+	list.Env = commands.WithoutAddress(list.Environ())
 	tests, err := list.Output()
 	return err == nil && bytes.Contains(tests, []byte("TestJudge"))
 }

@@ -23,6 +23,7 @@ import (
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/ui/commands"
 )
 
 // command prepares a child process for the request.
@@ -45,7 +46,7 @@ func (p *executable) command(ctx context.Context, r examine.Request) (*exec.Cmd,
 	if r.Program != "" {
 		child.Env = append(child.Env, "TMPDIR="+p.temp, "TMP="+p.temp)
 	} else if r.Word == "" && r.Test == "" { // the lock has no use for the server, although a user's own test may need it
-		child.Env = append(child.Env, "REDIS_URL=")
+		child.Env = commands.WithoutAddress(child.Env)
 	}
 	child.WaitDelay = 10 * time.Second // for processes that the lock may have started, which keep the output open
 	return child, nil

@@ -33,6 +33,15 @@ func RemoveAddressCopies() {
 	}
 }
 
+// WithoutAddress removes REDIS_URL from a child's environment. An empty value would not do, because the user's code may try to
+// parse it.
+func WithoutAddress(environment []string) []string {
+	return slices.DeleteFunc(environment, func(entry string) bool {
+		name, _, _ := strings.Cut(entry, "=")
+		return meansRedisURL(name)
+	})
+}
+
 // dropIfAddress returns "" for a word of MAKEFLAGS that assigns the server's address or a part of it, and otherwise the word.
 func dropIfAddress(word string) string {
 	name, _, _ := strings.Cut(word, "=")
