@@ -111,7 +111,7 @@ func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page 
 	}
 	for _, f := range c.Explorations {
 		run := r.run(f)
-		if run.Preflight && run.Verdict == verdict.Broken { // the search never began
+		if run.FailsFirstCheck() { // the search never began
 			continue
 		}
 		run.Search = i18n.Sprintf("%s, in %s", promiseNames(f, f.Checked...), f.Bounds)
@@ -124,7 +124,7 @@ func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page 
 			continue
 		}
 		highlight := report.Highlight{Title: f.Run.Violation.String() + " " + consequenceOf(f), Runs: []report.Run{run}}
-		playedRace := f.Race != "" && !run.Preflight
+		playedRace := f.Race != "" && !run.FailsFirstCheck()
 		for _, row := range table.Rows {
 			if c.Renews != nil { // without a watchdog, stage 3 does less work in some races
 				row = row[len(row)-1:]
@@ -161,6 +161,9 @@ func (r lockReport) raceTable(l *Lab) report.Table {
 		runners[i] = races.NewSimulation(stage, traits[i])
 	}
 	for _, f := range r.Races {
+		if r.run(f).FailsFirstCheck() { // the race never began, and a highlight shows that check
+			f = findings.Finding{Race: f.Race, Verdict: verdict.NotOffered, Reason: f.Sentence()}
+		}
 		row := []report.Run{r.run(f)}
 		if r.ServerRaces != nil {
 			onServer := findings.Finding{Race: f.Race, OnServer: true, Verdict: verdict.NotOffered, Reason: i18n.Text("the race is only simulated")}

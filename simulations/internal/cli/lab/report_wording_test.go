@@ -58,9 +58,11 @@ func TestPageSaysOnlyWhatTheFirstCheckDid(t *testing.T) {
 		require.NotEmpty(t, len(page.Highlights)+len(page.Notes), name)
 		for _, h := range page.Highlights {
 			require.Len(t, h.Runs, 1, "%s: a stage's run of the race is no comparison", name)
-			require.Contains(t, h.Runs[0].Sentence(), "failed the first check", name)
+			require.Equal(t, "first check on mine", h.Runs[0].Name(), name)
+			require.Contains(t, h.Runs[0].Sentence(), "without any fault", name)
 			require.NotContains(t, h.Runs[0].Sentence(), "crash", name)
 		}
+		require.Equal(t, verdict.NotOffered, page.Tables[0].Rows[0][0].Verdict, "%s: the race never began", name)
 	}
 }
 

@@ -61,10 +61,19 @@ func escape(name string) string {
 // Link returns the relative URL of the run.
 func (s Run) Link() template.URL { return template.URL("#" + s.Address()) }
 
-// Name returns the heading of the run.
-func (s Run) Name() string {
-	return i18n.Sprintf("%s on %s", cmp.Or(s.Race, s.Schedule), s.Lock)
+// FailsFirstCheck reports whether the lock has failed before the race or the search began.
+func (s Run) FailsFirstCheck() bool { return s.Preflight && s.Verdict == verdict.Broken }
+
+// Label names what the run shows: a race, a schedule or the first check.
+func (s Run) Label() string {
+	if s.FailsFirstCheck() {
+		return i18n.Text("first check")
+	}
+	return cmp.Or(s.Race, s.Schedule)
 }
+
+// Name returns the heading of the run.
+func (s Run) Name() string { return i18n.Sprintf("%s on %s", s.Label(), s.Lock) }
 
 // Picture returns the drawing of the whole run, because the address of the page can name any step.
 func (s Run) Picture() picture.Picture { return picture.Of(s.Trace, s.Verdict == verdict.Broken) }
@@ -72,8 +81,8 @@ func (s Run) Picture() picture.Picture { return picture.Of(s.Trace, s.Verdict ==
 // Sentence says what happens, what the promise means, and how it was broken.
 func (s Run) Sentence() string {
 	what := i18n.Capitalize(i18n.Lookup(s.What))
-	if s.Preflight {
-		what = i18n.Text("The lock already failed the first check, which tries it without any fault, so this run shows that check")
+	if s.FailsFirstCheck() {
+		what = i18n.Text("Before the races, the judge uses the lock without any fault")
 	}
 	switch {
 	case s.Verdict == verdict.Broken:
