@@ -36,7 +36,7 @@ func lostKey(name, what string, thenRival func(run, *world.Actor)) Race {
 			r.Advance(ttl + ttl/2)
 			a.AwaitLossCheck()
 			if !admitted && !r.admitsBeside(a, b) {
-				r.Skip(i18n.Sprintf("the lock stays busy after Redis loses the key %s, "+
+				r.Skip(i18n.Sprintf("the lock stays busy just after Redis loses the key %s, "+
 					"probably because another key keeps other processes out", key))
 			}
 			r.MustKnowOfLostKey(a)

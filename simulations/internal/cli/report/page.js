@@ -56,7 +56,8 @@ function layOut(run, side, view, positions, divergence) {
   const show = run.handler ? showHandler : showSource;
   show(run, step => rowOf[step] < drawn, step => rowOf[step] < current);
   const label = run.svg.querySelector('.part');
-  label.style.display = divergence >= 0 && divergence < drawn ? '' : 'none';
+  const reachesDivergence = divergence >= 0 && divergence <= rowOf.at(-1); // otherwise the label would cover the last step
+  label.style.display = reachesDivergence && divergence < drawn ? '' : 'none';
   // The label goes above the tallest title of its row.
   const titles = rows[divergence]?.map((i, n) => view.shown[n].steps[i]?.above ?? 0) ?? [];
   label.setAttribute('transform', `translate(0 ${(positions[divergence] ?? 0) - Math.max(14, ...titles) - 3})`);
