@@ -32,13 +32,17 @@ func failsInSecondAttempt(f findings.Finding) bool {
 	return releasesSecondWait(f) || keepsLeaseOfFailedCall(f)
 }
 
+// overlapsSecondWait reports whether wait-again has two holders. That race ends long before a lease would expire by itself.
+func overlapsSecondWait(f findings.Finding) bool {
+	return f.Race == races.WaitAgain.Name && f.Invariant == oracle.Exclusion && f.Conflict().Conflict.Kind == trace.Overlap
+}
+
 // releasesSecondWait reports whether wait-again has two holders because the first one's own command has freed the lock.
 func releasesSecondWait(f findings.Finding) bool {
-	conflict := f.Conflict().Conflict
-	if f.Race != races.WaitAgain.Name || f.Invariant != oracle.Exclusion || conflict.Kind != trace.Overlap {
+	if !overlapsSecondWait(f) {
 		return false
 	}
-	run := f.Run.Trace
+	run, conflict := f.Run.Trace, f.Conflict().Conflict
 	for i, before := range slices.Backward(run[:len(run)-1]) {
 		if before.Owner == conflict.Process {
 			return run[i+1].Actor == conflict.Process

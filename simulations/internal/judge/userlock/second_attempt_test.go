@@ -33,13 +33,18 @@ func TestFollowingTheAdviceAboutAnAbandonedAttempt(t *testing.T) {
 
 	source, err := os.ReadFile("testdata/locks/abandoned_attempt/lock.go")
 	require.NoError(t, err)
+	lock.Race = races.WaitAgain.Name
+	letsItExpire := strings.Replace(string(source), `"DEL", KEYS[1]`, `"PEXPIRE", KEYS[1], 1`, 1)
+	lock.Files = findings.Files{"lock.go": []byte(letsItExpire)}
+	require.Equal(t, verdict.Broken, conclude(t, lock).Verdict)
+
 	takesItsToken := strings.NewReplacer(
 		"replies := make(chan reply)", "attempt, replies := *l, make(chan reply)",
 		"l.TryLock(context", "attempt.TryLock(context",
 		"_ = l.Unlock(ctx)", "_ = attempt.Unlock(ctx)",
 		"return ctx.Err()", "l.token = rand.Text(); return ctx.Err()",
 	)
-	lock.Race, lock.Files = races.WaitAgain.Name, findings.Files{"lock.go": []byte(takesItsToken.Replace(string(source)))}
+	lock.Files = findings.Files{"lock.go": []byte(takesItsToken.Replace(string(source)))}
 	conclude(t, lock).Last().Run.Require(t, verdict.Holds, oracle.Exclusion)
 }
 
