@@ -69,7 +69,7 @@ func withoutRandomWords(text string) string {
 
 func (l labels) Argument(value string) string {
 	const longest = 256 // longer values are scripts, or are cut off in a timeline
-	if len(value) < trace.MinTokenLength || len(value) > longest {
+	if len(value) < trace.LongTokenLength || len(value) > longest {
 		return value
 	}
 	for word := range strings.FieldsFuncSeq(value, separatesWords) {

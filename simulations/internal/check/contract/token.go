@@ -94,8 +94,8 @@ func (rt *ruleTest) variesEnough(p *process, earlier string) {
 	}
 	rt.fail(i18n.Mark("owner token"),
 		i18n.Sprintf("a token with at least %d random characters, such as rand.Text() from crypto/rand", trace.MinTokenLength),
-		i18n.Sprintf("the token %s, which is too short. Only the part that changes between acquisitions counts, "+
-			"because another process can have the same host name or process ID", printable(token)))
+		i18n.Sprintf("the token %s, whose random part is too short. Another process can create the same token, "+
+			"for example because two containers can have the same process ID", printable(token)))
 }
 
 // changedLength returns the length of token without the beginning and the end that it shares with earlier.

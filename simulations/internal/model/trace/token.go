@@ -22,16 +22,15 @@ const (
 	LongTokenLength = 16
 )
 
-// LooksRandom reports whether a value is long, or is a word of at least MinTokenLength characters with letters and digits.
+// LooksRandom reports whether a value is long, or is a mix of at least MinTokenLength letters and digits. A short value
+// with any other character is more often a name or a setting, such as "redis-node-1".
 func LooksRandom(value string) bool {
 	isMixed := strings.ContainsFunc(value, unicode.IsLetter) && strings.ContainsFunc(value, unicode.IsDigit)
-	isShortToken := len(value) >= MinTokenLength && isMixed && !strings.ContainsFunc(value, separatesWords)
+	isShortToken := len(value) >= MinTokenLength && isMixed && !strings.ContainsFunc(value, isSymbol)
 	return isShortToken || len(value) >= LongTokenLength
 }
 
-func separatesWords(r rune) bool {
-	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_+/=-", r)
-}
+func isSymbol(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
 // MayBeToken reports whether an argument of a command is a token. It also accepts numbers of LongTokenLength characters,
 // words of MinTokenLength letters, and shorter values that are neither numbers nor words. Longer than any token is a script.
@@ -47,7 +46,8 @@ func MayBeToken(arg string) bool {
 // TokensIn returns the tokens in a text that a script sees, without duplicates. It rejects numbers, and
 // words that the script contains itself. If one token begins with another, the longer one comes first.
 func TokensIn(text, script string) []string {
-	words := slices.DeleteFunc(strings.FieldsFunc(text, separatesWords), func(word string) bool {
+	separator := func(r rune) bool { return isSymbol(r) && !strings.ContainsRune("_+/=-", r) }
+	words := slices.DeleteFunc(strings.FieldsFunc(text, separator), func(word string) bool {
 		if !LooksRandom(word) {
 			return true
 		}

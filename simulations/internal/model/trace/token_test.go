@@ -19,8 +19,10 @@ func TestWhatCountsAsAToken(t *testing.T) {
 		{"1700000000000000000", true, false}, // a token, or a time
 		{"3f09c1e5b7d2a48", true, true},      // 63 bits in hex, base 36 and base 64
 		{"1y2p0ij32e8e7", true, true},
-		{"f_9x-Qz3LkA", true, true},
-		{"f/9x+Qz3LkA=", true, true},
+		{"fK9xpQz3LkA", true, true},
+		{"f/9x+Qz3LkA=", true, false}, // a token, or a setting like the next two
+		{"timeout=500ms", true, false},
+		{"redis-node-1", true, false},
 		{"fKwxpQzrLkA", true, false}, // a token, or a word
 		{"946684800000-0", true, false},
 		{"10000000000", false, false},

@@ -10,7 +10,7 @@ import (
 
 // A token can be an argument of its own, or the end of a key.
 func TestTokensAreLabelledWithTheirOwner(t *testing.T) {
-	for _, text := range []string{"0f8fad5bd9cb469fa16570867728950e", "1y2p0ij32e8e7", "f_9x-Qz3LkA"} {
+	for _, text := range []string{"0f8fad5bd9cb469fa16570867728950e", "1y2p0ij32e8e7", "fK9xpQz3LkA"} {
 		requireLabelled(t, text)
 	}
 }
@@ -27,7 +27,7 @@ func requireLabelled(t *testing.T, text string) {
 
 func TestOnlyRandomRepliesAreShownAsTokens(t *testing.T) {
 	for reply, want := range map[string]string{
-		"f_9x-Qz3LkA": "a token", "1y2p0ij32e8e7": "a token",
+		"fK9xpQz3LkA": "a token", "1y2p0ij32e8e7": "a token",
 		"unavailable": "unavailable", `{"count":1}`: `{"count":1}`, "10000000000": "10000000000",
 	} {
 		require.Equal(t, want, labels{&World{}}.Reply(nil, reply))
