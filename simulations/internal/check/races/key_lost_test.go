@@ -154,7 +154,7 @@ func TestWatchdogsAfterALostKey(t *testing.T) {
 					return
 				}
 				report.Require(t, verdict.Broken, oracle.Told)
-				require.Regexp(t, `(?s)0s \| +\| working.* 15s \| still working .*<- not told\n.*\nA sent `, report.String())
+				require.Regexp(t, `(?s)0s \| +\| working.* 15s \| still working .*<- A not told\n.*\nA sent `, report.String())
 			})
 		}
 	}

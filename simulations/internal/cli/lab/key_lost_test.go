@@ -62,7 +62,7 @@ func TestOutputsOfALockThatFailsKeyLost(t *testing.T) {
 	require.Contains(t, terminal, "0s * Redis loses the key -")
 	require.Contains(t, json, `"action": "Redis loses the key"`)
 	require.Contains(t, page, "At 0s, Redis loses the key.")
-	require.Contains(t, terminal, "15s | still working - <- not told")
+	require.Contains(t, terminal, "15s | still working - <- A not told")
 	require.Contains(t, json, `"process": "A", "action": "still working"`)
 	require.Contains(t, page, "At 15s, A is still in the critical section.")
 }

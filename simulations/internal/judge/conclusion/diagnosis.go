@@ -191,12 +191,12 @@ func missesLossDuringRenewal(f findings.Finding) bool {
 
 // missesLostKey reports whether the first holder in key-lost or key-taken was not told of its loss.
 func missesLostKey(f findings.Finding) bool {
-	return f.Invariant == oracle.Told && f.Conflict().Kind == trace.StillWorks
+	return f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.LostKeyIgnored
 }
 
 // missesOtherLoss reports whether a holder was not told of any other loss, such as the expiry of its lease.
 func missesOtherLoss(f findings.Finding) bool {
-	return f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.LossNotReported && !missesLostKey(f)
+	return f.Invariant == oracle.Told && f.Conflict().Conflict.Kind == trace.LossNotReported
 }
 
 // lacksScript reports whether a sequence has emptied the script cache, and the lock has sent no script since it got NOSCRIPT.

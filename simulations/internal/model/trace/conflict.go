@@ -25,6 +25,7 @@ const (
 	Overlap         ConflictKind = "overlap"           // Process is in the critical section, too
 	NeverAcquired   ConflictKind = "never acquired"    // Process enters, and Redis never granted it the lock
 	LossNotReported ConflictKind = "loss not reported" // Process lost the lock, and its lock did not report that
+	LostKeyIgnored  ConflictKind = "lost key ignored"  // Redis lost Process's key long ago, and its lock did not report that
 	FalseLoss       ConflictKind = "false loss"        // the lock reports a loss, and Process still holds it
 	NeedlessLoss    ConflictKind = "needless loss"     // Process lost the lock, although it could reach Redis
 	OwnKey          ConflictKind = "own key"           // Process cannot acquire the lock because it owns the key
@@ -51,6 +52,7 @@ var conflictWords = map[ConflictKind]string{
 	Overlap:         i18n.Mark("so is %s"),
 	NeverAcquired:   i18n.Mark("not its own"),
 	LossNotReported: i18n.Mark("not told"),
+	LostKeyIgnored:  i18n.Mark("%s not told"),
 	FalseLoss:       i18n.Mark("it is not"),
 	NeedlessLoss:    i18n.Mark("needless"),
 	OwnKey:          i18n.Mark("%s's own"),

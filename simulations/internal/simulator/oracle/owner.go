@@ -150,7 +150,7 @@ func (o *Oracle) MustKnowOfLostKey(h *Holder) {
 		}
 	}
 	o.Record(h, end)
-	o.violate(Told, trace.LossNotReported, h, loss, i18n.Sprintf("%s lost the lock but was not told", h.Name))
+	o.violate(Told, trace.LostKeyIgnored, h, loss, i18n.Sprintf("%s lost the lock but was not told", h.Name))
 }
 
 // updateOwner finds the process that owns the key on most servers. If it did not own the lock before,
