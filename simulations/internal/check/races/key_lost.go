@@ -15,8 +15,10 @@ var (
 	KeyLost = lostKey("key-lost", i18n.Mark("Redis loses the key, and another process briefly holds the lock"), run.unlock)
 
 	// In KeyTaken, the rival keeps the lock, so the holder's renewals find the rival's token.
-	KeyTaken = lostKey("key-taken", i18n.Mark("Redis loses the key, and another process keeps the lock"), func(run, *world.Actor) {})
+	KeyTaken = lostKey("key-taken", i18n.Mark("Redis loses the key, and another process keeps the lock"), keepLock)
 )
+
+func keepLock(run, *world.Actor) {}
 
 // lostKey returns one of the two races. thenRival is what the rival does once it has the lock.
 func lostKey(name, what string, thenRival func(run, *world.Actor)) Race {

@@ -174,7 +174,8 @@ func (c Conclusion) racesNotPlayed() (reasons []string, names map[string][]strin
 		lacksLock := race.Waits && !slices.Contains(c.Methods, "Lock")
 		lacksContext := race.Renews && !slices.Contains(c.Methods, "Context")
 		lacksWatchdog := race.Watchdog && c.Renews == nil
-		lacksMethod := f.Verdict == verdict.NotOffered && (lacksLock || lacksContext || lacksWatchdog || f.Cause == cause.RunsInRealTime)
+		lacksFeature := lacksLock || lacksContext || lacksWatchdog
+		lacksMethod := f.Verdict == verdict.NotOffered && (lacksFeature || f.Cause == cause.RunsInRealTime)
 		lacksReentry := f.Verdict == verdict.NotOffered && f.Race == races.ReentryPause.Name
 		if played || lacksMethod || lacksReentry || f.Reason == "" || slices.Contains(names[f.Reason], f.Race) {
 			continue

@@ -18,8 +18,9 @@ import (
 func remarkOnSecondAttempt(f findings.Finding) string {
 	switch {
 	case releasesSecondWait(f):
-		return i18n.Text("A's first Lock timed out and released its attempt later. That release deleted the key of A's second Lock. " +
-			"An abandoned attempt must take its owner token with it and release only that token, so the next call needs a new one.")
+		return i18n.Text("A's first Lock timed out and released its attempt later. " +
+			"That release deleted the key of A's second Lock. An abandoned attempt must take its owner token with it " +
+			"and release only that token, so the next call needs a new one.")
 	case keepsLeaseOfFailedCall(f):
 		return i18n.Text("The retry succeeded with the key of the failed call, but the key kept its old expiry time. " +
 			"A retry that recognizes its own key must also restart the lease, which SET NX GET doesn't do.")

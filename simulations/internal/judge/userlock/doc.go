@@ -27,7 +27,8 @@
 // In the race wait-again, Lock times out after Redis has granted the lock, but before the reply arrives. The caller then calls
 // Lock again on the same object. That call may fail, but if it succeeds, a late release of the first attempt must not let another
 // process in. So an abandoned attempt takes its owner token with it, and the next call needs a new one. A Lock that waits for its
-// last reply passes. The race doesn't abandon a TryLock, and it misses a release that comes over two seconds after the second call.
+// last reply passes. The race doesn't abandon a TryLock, and it misses a release that comes more than two seconds after
+// the second call has returned.
 //
 // If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
 // commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.

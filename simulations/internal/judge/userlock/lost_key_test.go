@@ -25,7 +25,7 @@ var (
 	stopsSilently   = []string{"cancel() // the key is gone, or has another token", "return"}
 	waitsForTimer   = []string{"cancel() // the key is gone, or has another token", ""}
 	retakesKey      = []string{"case renewed:", "case renewed || err == nil && l.client.SetNX(held, l.key, token, ttl).Val():"}
-	retakesAndTells = []string{"cancel() // the key is gone, or has another token", "l.client.SetNX(held, l.key, token, ttl); cancel()"}
+	retakesAndTells = []string{"default:", "default: l.client.SetNX(held, l.key, token, ttl)"}
 	asksExists      = []string{"case renewed:", "case renewed || err == nil && l.client.Exists(held, l.key).Val() == 1:"}
 	repliesMinusOne = []string{
 		`ifOwner + "return redis.call('PEXPIRE'`,
