@@ -57,7 +57,7 @@ const (
 	NotSent      Kind = "not sent"      // Command, because its context has ended
 	ReplyLost    Kind = "reply lost"    // of the previous command
 	Resent       Kind = "sent again"    // the previous command, by the client: its reply was lost
-	Delayed      Kind = "delayed"       // Command has not arrived yet, and the client has given it up
+	Delayed      Kind = "delayed"       // Command has not arrived yet; the client may have given it up
 	ArrivedLate  Kind = "arrived late"  // a Delayed command, which the next event shows
 	TimedOut     Kind = "timed out"     // the client notices that a reply was lost
 	ReplyDelayed Kind = "reply delayed" // of the previous command

@@ -60,6 +60,23 @@ func (r *roundTrip) awaitDelayedReply() {
 	r.await(p.rt.Now()+p.network.replyDelay, trace.ReplyArrived)
 }
 
+// DelayRequests delays each request by d if the condition holds when it is sent. Its client keeps waiting for the reply, and
+// requests on other connections can overtake it.
+func (p *Process) DelayRequests(d time.Duration, condition func() bool) {
+	p.network.requestDelay, p.network.delaysRequest = p.rt.Clock.Scaled(d), condition
+}
+
+// awaitDelayedRequest returns at once, unless DelayRequests has chosen this request.
+func (r *roundTrip) awaitDelayedRequest() {
+	p := r.process
+	if p.network.delaysRequest == nil || !p.network.delaysRequest() {
+		return
+	}
+	p.Record(trace.Event{Kind: trace.Delayed, Command: r.traceCommand(), Node: r.server.name, Callers: &r.callers})
+	r.token.sleepInFlight(p.network.requestDelay)
+	p.Record(trace.Event{Kind: trace.ArrivedLate, Node: r.server.name})
+}
+
 // readingSince is when the read timeout of the client has begun. A process that waited for its turn was either paused,
 // and has sent the command only now, or the network has delayed it. The latter is possible only within the timeout.
 func (r *roundTrip) readingSince() time.Duration {

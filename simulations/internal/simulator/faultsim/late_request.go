@@ -37,9 +37,12 @@ func MayBeLate(command string) bool {
 // the request is only lost, because no other connection could execute it.
 func (r *roundTrip) delayRequest(ctx context.Context) bool {
 	p := r.process
-	if r.fault != faults.LateRequest || LacksScript(ctx, r.cmds, r.send) || !p.takeFault(r.fault, faults.LateRequest) {
+	isDue := r.fault == faults.LateRequest || p.network.holdsBackNext && MayBeLate(r.cmd.Name())
+	if !isDue || r.lacksScript(ctx) {
 		return false
 	}
+	p.takeFault(r.fault, faults.LateRequest)
+	p.network.holdsBackNext = false
 	if p.watching || slices.ContainsFunc(r.cmds, blocks) || !MayBeLate(r.cmd.Name()) {
 		p.LoseRequest()
 		return r.requestLost(false)
@@ -79,6 +82,18 @@ func LacksScript(ctx context.Context, cmds []redis.Cmder, send clienthook.Send) 
 	exists := redis.NewBoolSliceCmd(ctx, "script", "exists", firstArg(cmds[0]))
 	err := send(context.WithoutCancel(ctx), []redis.Cmder{exists})
 	return err == nil && !exists.Val()[0]
+}
+
+// scriptTracker is a Redis that outlives the run. It replies NOSCRIPT until it has seen a script's text in this run, even if
+// SCRIPT EXISTS finds the script.
+type scriptTracker interface{ HasSeenScript(sha string) bool }
+
+// lacksScript is LacksScript for any kind of server.
+func (r *roundTrip) lacksScript(ctx context.Context) bool {
+	if tracker, ok := r.server.Redis.(scriptTracker); ok {
+		return len(r.cmds) == 1 && r.cmd.Name() == "evalsha" && !tracker.HasSeenScript(firstArg(r.cmd))
+	}
+	return LacksScript(ctx, r.cmds, r.send)
 }
 
 // CopyCommand returns a command that the code under test cannot change or read.
