@@ -13,7 +13,7 @@ import (
 // FixedSequences returns the sequences of calls that a program runs in real time, where trying all would take hours. They
 // are not in All, because package sequences covers them in the simulation.
 func FixedSequences() []Race {
-	return []Race{FailedTry, failedUnlock, tryAfterLoss, useAfterLoss, twoTTLs}
+	return []Race{FailedTry, failedUnlock, tryAfterLoss, useAfterLoss, twoTTLs, LateUnlock}
 }
 
 // FailedTry checks that an attempt that cannot reach Redis does not count as an acquisition.
@@ -113,6 +113,39 @@ var twoTTLs = Race{
 		r.workAgain(a, r.B)
 		a.Kill()
 		r.MustExpire(a)
+	}),
+}
+
+// LateUnlock checks that a release that arrives late doesn't free the next acquisition of the same lock object.
+var LateUnlock = Race{
+	Scenario: world.Scenario{
+		Name:  "late-unlock",
+		What:  i18n.Mark("a release arrives after the next acquisition"),
+		About: oracle.Exclusion,
+	},
+	Sequence:  true,
+	EarlyLoss: true, // a lock may report a loss because its release has failed
+	StoryFor: story(func(r run) {
+		a := r.A
+		r.acquire(a)
+		r.FailFast()
+		stop := a.HoldBackRequestSomewhere()
+		a.Unlock()
+		r.awaitRetries(a)
+		r.Advance(ttl / 10) // Unlock may release in the background
+		stop()
+		if !r.Trace().Has(trace.Delayed) {
+			r.Skip(i18n.Text("Unlock sends no request that can arrive late"))
+		}
+		if r.Owner() != "" {
+			r.LetLeaseEnd()
+		}
+		if !r.call(a, ttl).Has(trace.Entered) { // the lock may insist that Unlock is repeated first
+			r.unlock(a)
+			r.call(a, ttl)
+		}
+		r.DeliverLateRequests()
+		r.challenge(a, r.B)
 	}),
 }
 

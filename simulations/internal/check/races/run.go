@@ -121,6 +121,15 @@ func (r run) hangUntilTakeover(holder, rival *world.Actor, lease time.Duration) 
 	rival.TryLock(lease)
 }
 
+// challenge lets the rival try to acquire the lock, if the holder still relies on it.
+func (r run) challenge(holder, rival *world.Actor) {
+	holder.AwaitLossCheck()
+	if holder.Inside() {
+		rival.TryLock(ttl)
+		r.finish(rival)
+	}
+}
+
 // unlock calls Unlock, and lets it return.
 func (r run) unlock(a *world.Actor) {
 	a.Unlock()

@@ -147,8 +147,11 @@ func lateRequest(f findings.Finding) (arrival, execution trace.Event) {
 }
 
 // releasesLaterAcquisition reports whether a late release has deleted the key while its own process works again. A plain
-// DEL does not count, because a new owner token would not stop it.
+// DEL does not count, because a new owner token would not stop it. The cleanup of a failed call has its own remedy.
 func releasesLaterAcquisition(f findings.Finding) bool {
+	if overlapsSecondCall(f) {
+		return false
+	}
 	arrival, release := lateRequest(f)
 	holdsAgain := arrival.Owner == arrival.Actor && arrival.DoingOf(arrival.Actor) == trace.Working
 	return holdsAgain && release.Owner == "" && release.Command.Name != "del" && release.Command.Name != "unlink"

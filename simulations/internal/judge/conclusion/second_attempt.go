@@ -17,10 +17,14 @@ import (
 // remarkOnSecondAttempt names the mistake and its remedy. It is "" if the run shows neither.
 func remarkOnSecondAttempt(f findings.Finding) string {
 	switch {
-	case releasesSecondWait(f):
-		return i18n.Text("A's first Lock timed out and released its attempt later. " +
-			"That release deleted the key of A's second Lock. An abandoned attempt must take its owner token with it " +
-			"and release only that token, so the next call needs a new one.")
+	case releasesSecondCall(f) && f.Race == races.WaitAgain.Name:
+		return i18n.Text("A's first Lock timed out and released its attempt, but the release arrived late and deleted the key " +
+			"of A's second Lock. Once a release has been sent for an owner token, or may still be sent, never acquire with that " +
+			"token again. Release only the abandoned attempt's token, and give the next call a new one.")
+	case releasesSecondCall(f):
+		return i18n.Text("A's first TryLock failed and released its attempt, but the release arrived late and deleted the key " +
+			"of A's second TryLock. Once a release has been sent for an owner token, or may still be sent, never acquire with that " +
+			"token again. After an error, either keep the token and send no release, or release it and give the next call a new one.")
 	case keepsLeaseOfFailedCall(f):
 		return i18n.Text("The retry succeeded with the key of the failed call, but the key kept its old expiry time. " +
 			"A retry that recognizes its own key must also restart the lease, which SET NX GET doesn't do.")
@@ -30,17 +34,19 @@ func remarkOnSecondAttempt(f findings.Finding) string {
 
 // failsInSecondAttempt reports whether the run shows one of the two mistakes.
 func failsInSecondAttempt(f findings.Finding) bool {
-	return releasesSecondWait(f) || keepsLeaseOfFailedCall(f)
+	return releasesSecondCall(f) || keepsLeaseOfFailedCall(f)
 }
 
-// overlapsSecondWait reports whether wait-again has two holders. That race ends long before a lease would expire by itself.
-func overlapsSecondWait(f findings.Finding) bool {
-	return f.Race == races.WaitAgain.Name && f.Invariant == oracle.Exclusion && f.Conflict().Conflict.Kind == trace.Overlap
+// overlapsSecondCall reports whether wait-again or try-again has two holders. These races end before a lease would expire by
+// itself.
+func overlapsSecondCall(f findings.Finding) bool {
+	callsAgain := f.Race == races.WaitAgain.Name || f.Race == races.TryAgain.Name
+	return callsAgain && f.Invariant == oracle.Exclusion && f.Conflict().Conflict.Kind == trace.Overlap
 }
 
-// releasesSecondWait reports whether wait-again has two holders because the first one's own command has freed the lock.
-func releasesSecondWait(f findings.Finding) bool {
-	if !overlapsSecondWait(f) {
+// releasesSecondCall reports whether such a race has two holders because the first one's own command has freed the lock.
+func releasesSecondCall(f findings.Finding) bool {
+	if !overlapsSecondCall(f) {
 		return false
 	}
 	run, conflict := f.Run.Trace, f.Conflict().Conflict

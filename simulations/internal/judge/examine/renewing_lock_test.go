@@ -3,7 +3,6 @@ package examine
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -103,13 +102,13 @@ func (l *renewingLock) wait(ctx context.Context, ttl, limit time.Duration) (bool
 	if ttl < durationFrom("REFUSE_UNDER") {
 		return false, fmt.Errorf("a TTL of %s is too short", ttl)
 	}
-	if limit > 0 && (l.bug == KeepsAbandonedToken || l.bug == DropsAbandonedToken) {
-		return l.waitImpatiently(ctx, ttl, limit), nil
+	if l.bug == KeepsAbandonedToken || l.bug == DropsAbandonedToken {
+		return l.waitImpatiently(ctx, ttl, limit)
 	}
 	if l.held && l.reenter(ctx, ttl) {
 		return true, nil
 	}
-	for start, token := time.Now(), rand.Text(); ; time.Sleep(ttl / 10) {
+	for start, token := time.Now(), l.nextToken(); ; time.Sleep(ttl / 10) {
 		sent := time.Now()
 		if l.bug == "takes by force" && time.Since(start) > ttl/2 {
 			l.Del(ctx, l.key)

@@ -87,15 +87,18 @@
 // and compare the column "in real time".
 //
 // For races in real time, the lab starts redis-server. If that is missing, doesn't start or is older than 7.0, they are
-// not judged. With REDIS_URL, all races run on that server. A lease takes one second instead of ten, except in races in
-// which a process waits and in some about watchdogs, such as renewal-gives-up, key-lost and key-taken. A lock with a watchdog
-// takes more than a minute in all, and longer with a longer lease.
+// not judged. With REDIS_URL, all races run on that server. A lease takes one second instead of ten, except in try-again,
+// in races in which a process waits, and in some about watchdogs, such as renewal-gives-up, key-lost and key-taken. A lock with
+// a watchdog takes more than a minute in all, and longer with a longer lease.
 //
-// If all races run in real time, the judge tries neither other interleavings nor the general rules. Five fixed races then
+// If all races run in real time, the judge tries neither other interleavings nor the general rules. Six fixed races then
 // replace the generated sequences of calls: failed-try, failed-unlock, try-after-loss, use-after-loss (with an "unlock"
-// after the loss) and two-ttls. They also replace them for a reentrant lock that ends its lease by its own clock. None of
-// them has a late request, a READONLY or OOM reply, a flushed script cache (NOSCRIPT), or a long idle time. They also miss
-// an "unlock" that hangs only after a loss.
+// after the loss), two-ttls and late-unlock. They also replace them for a reentrant lock that ends its lease by its own clock.
+// None of them has a late renewal, a READONLY or OOM reply, a flushed script cache (NOSCRIPT), or a long idle time. They also
+// miss an "unlock" that hangs only after a loss.
+//
+// In late-unlock, the network holds back a write of "unlock" until the same lock object has acquired the lock again. That
+// breaks a lock that reuses its owner token, including Redisson's, whose owner is the thread.
 //
 // In failed-try, one process holds the lock, and another calls "try" while all its requests are lost. If "lock" starts a
 // watchdog, the race calls that too. If a call is still retrying after ten seconds, the result lists the race as not run.

@@ -24,11 +24,12 @@
 // watchdog and Context (or "lost") runs these races. If the holder also misses another loss, such as an expiry, the result
 // shows that run and its consequence instead, with the advice for both.
 //
-// In the race wait-again, Lock times out after Redis has granted the lock, but before the reply arrives. The caller then calls
-// Lock again on the same object. That call may fail, but if it succeeds, a late release of the first attempt must not let another
-// process in. So an abandoned attempt takes its owner token with it, and the next call needs a new one. A Lock that waits for its
-// last reply passes. The race doesn't abandon a TryLock, and it misses a release that comes more than two seconds after
-// the second call has returned.
+// Once a release has been sent for an owner token, or may still be sent, the lock must never acquire with that token again. In
+// the race wait-again, Lock times out after Redis has granted the lock, but before the reply arrives. In try-again, a reply
+// to TryLock is lost. The caller then repeats the call on the same object. That call may fail, but if it succeeds, the first
+// call's release must not let another process in. The second call can overtake that release, because the requests between the
+// fault and the second call take a second, as does the first request after the delayed reply. So waiting for the last reply
+// doesn't make a kept token safe. A late release by Unlock is part of the sequences, or of the race late-unlock in real time.
 //
 // If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
 // commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.
@@ -161,10 +162,12 @@
 //     TryLock, not in Lock or in an inner Unlock.
 //   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog. If the client resends an
 //     acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
-//   - If the lock has a watchdog, the judge catches a reused owner token only with LOCK=, and only while go-redis's retries
-//     are on.
-//   - The judge can miss two holders if Unlock releases in the background and the lock reuses its owner token. Generate a
-//     new one for each acquisition.
+//   - With LOCK=, the sequences can miss an owner token that is reused after Unlock: if the lock has a watchdog and go-redis's
+//     retries are off, if Unlock releases in the background, or if a failed Unlock must be repeated first. The last also
+//     applies to a program that is simulated. To test these locks, run make replay with RACE=late-unlock.
+//   - The races wait-again and try-again miss a release that arrives more than three seconds after the second call has
+//     returned. They also pass a lock that keeps its token after waiting for its release, although that release can time out
+//     and still arrive. No race forks a process, and none holds back a transaction.
 //   - The judge does not notice a queue in the lock's key if a waiter sends a thousand commands before it joins.
 //   - The embedded Redis removes a key whose PXAT is the current millisecond, whereas Redis keeps it until that millisecond
 //     is over. A lock that relies on less than a millisecond of its lease may get a false alarm.

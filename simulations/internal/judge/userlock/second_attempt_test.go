@@ -28,7 +28,7 @@ func TestFollowingTheAdviceAboutAnAbandonedAttempt(t *testing.T) {
 	shown := c.Violations[0]
 	require.Equal(t, races.WaitAgain.Name, shown.Race, shown.Story)
 	require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(shown))
-	require.Contains(t, conclusion.Remark(shown), "so the next call needs a new one")
+	require.Contains(t, conclusion.Remark(shown), "give the next call a new one")
 	require.Contains(t, adviceOf(c), optionalPartOfLesson4)
 
 	source, err := os.ReadFile("testdata/locks/abandoned_attempt/lock.go")

@@ -1,0 +1,59 @@
+package examine_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/check/races"
+	"redislocklab/simulations/internal/judge/conclusion"
+	"redislocklab/simulations/internal/judge/examine"
+	"redislocklab/simulations/internal/simulator/oracle"
+	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/simulator/verdict"
+	"redislocklab/simulations/internal/support/testlevel"
+)
+
+func TestProgramThatReusesItsToken(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	const lesson4 = "make stage4 SHOW=more"
+	wait, try, unlock := races.WaitAgain.Name, races.TryAgain.Name, races.LateUnlock.Name
+	for _, test := range []struct {
+		race, settings, bug string
+		remark, advice      string // both are empty if the lock passes
+	}{
+		{wait, "", examine.KeepsAbandonedToken, "A's first Lock timed out", lesson4},
+		{wait, "OFFERS=lost", examine.KeepsAbandonedToken, "A's first Lock timed out", lesson4},
+		{wait, "OFFERS=lost", examine.DropsAbandonedToken, "", ""},
+		{wait, "OFFERS=lost", "", "", ""}, // it waits for its last reply
+
+		{try, "", examine.KeepsAbandonedToken, "A's first TryLock failed", lesson4},
+		{try, "OFFERS=lost", examine.KeepsAbandonedToken, "A's first TryLock failed", lesson4},
+		{try, "OFFERS=lost", examine.DropsAbandonedToken, "", ""},
+
+		{unlock, "", examine.KeepsFirstToken, "not in the constructor", "Generate a new owner token"},
+		{unlock, "OFFERS=lost", examine.KeepsFirstToken, "not in the constructor", "Generate a new owner token"},
+		{unlock, "OFFERS=lost", "", "", ""},
+	} {
+		t.Run(test.race+" "+test.settings+" "+test.bug, func(t *testing.T) {
+			t.Parallel()
+			lock := renewingProgram(t, test.settings, test.bug)
+			lock.Race = test.race
+			c := concludeLock(t, lock)
+			want := verdict.Holds
+			if test.remark != "" {
+				want = verdict.Broken
+			}
+			c.Last().Run.Require(t, want, oracle.Exclusion)
+			require.Equal(t, want, c.Verdict)
+			if want == verdict.Holds {
+				require.NotContains(t, adviceOf(c), lesson4)
+				return
+			}
+			require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(c.Last()))
+			require.Contains(t, conclusion.Remark(c.Last()), test.remark, c.Last().Story)
+			require.Contains(t, adviceOf(c), test.advice)
+		})
+	}
+}
