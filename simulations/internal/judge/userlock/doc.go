@@ -128,6 +128,8 @@
 //     that. They delete only the key that the result names. If another key keeps the second process out, they are listed as
 //     not run, unless that process can enter one and a half leases later while the first still works. If the judge has
 //     picked the wrong one of several keys, name the right one in Subject.Key: see "Locks in Go".
+//   - Both races about a lost key have a rival, so they pass a watchdog that notices only another acquisition, for example by
+//     the fencing counter. Such a watchdog misses a lost key that no other process has acquired.
 //   - The judge can miss a Lock that counts its lease from the reply only after a wait.
 //   - The judge asks a program about a loss only 50 times per lease. A watchdog that counts from the send but leaves no margin
 //     can therefore be BROKEN, because the judge learns of the loss too late.
