@@ -7,7 +7,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // heldLock is the lock of a trial, after its acquisition.
@@ -30,7 +30,7 @@ func (l heldLock) mayRenew(command []string) bool {
 		tokenIsUnknown := l.token == "" // so any argument may be the token
 		return tokenIsUnknown || l.mayBuildKey(command)
 	}
-	for _, i := range realredis.KeysOf(command) {
+	for _, i := range resp.KeysOf(command) {
 		key := command[i]
 		if key == l.key || l.extendsCompanion(command, key) || l.missesLock(command, key) {
 			return true

@@ -11,7 +11,7 @@ import (
 
 	"redislocklab/simulations/internal/simulator/clienthook"
 	"redislocklab/simulations/internal/simulator/faultsim"
-	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // renewalLog notices what the holder in a trial sends by itself, whether it is a lock in Go or a program.
@@ -74,7 +74,7 @@ func (l *renewalLog) await(limit time.Duration) (renewal string) {
 // nameAndKeys describes a command for the user, as in "PTTL lock:order".
 func nameAndKeys(command []string) string {
 	words := []string{strings.ToUpper(command[0])}
-	for _, i := range realredis.KeysOf(command) {
+	for _, i := range resp.KeysOf(command) {
 		words = append(words, cmp.Or(command[i], `""`))
 	}
 	return strings.Join(words, " ")

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"sync"
 
-	"redislocklab/simulations/internal/simulator/realredis"
 	"redislocklab/simulations/internal/support/resp"
 )
 
@@ -43,7 +42,7 @@ func (d *databases) separate(database int, command []string) []string {
 		d.first = map[string]int{}
 	}
 	command = slices.Clone(command)
-	for _, i := range realredis.KeysOf(command) {
+	for _, i := range resp.KeysOf(command) {
 		if first, known := d.first[command[i]]; !known {
 			d.first[command[i]] = database
 		} else if first != database {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"redislocklab/simulations/internal/simulator/realredis"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 func TestKeysOfAgreesWithRedis(t *testing.T) {
@@ -28,7 +29,7 @@ func TestKeysOfAgreesWithRedis(t *testing.T) {
 			args = append(args, arg)
 		}
 		var keys []string
-		for _, i := range realredis.KeysOf(command) {
+		for _, i := range resp.KeysOf(command) {
 			keys = append(keys, command[i])
 		}
 		// Redis replies with an error if a command has no keys.

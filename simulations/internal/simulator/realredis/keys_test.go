@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // KeyExamples has a command for each case of KeysOf. An argument that begins with # is a key.
@@ -55,7 +57,7 @@ func ParseExample(example string) (command []string, keys []int) {
 func TestKeysOf(t *testing.T) {
 	for _, example := range KeyExamples {
 		command, keys := ParseExample(example)
-		require.Equal(t, keys, KeysOf(command), example)
+		require.Equal(t, keys, resp.KeysOf(command), example)
 	}
 }
 
@@ -65,7 +67,7 @@ func TestKeysOfStaysWithinTheCommand(t *testing.T) {
 	for _, example := range append(malformed, KeyExamples...) {
 		command := strings.Fields(example)
 		for length := 1; length <= len(command); length++ {
-			for _, i := range KeysOf(command[:length]) {
+			for _, i := range resp.KeysOf(command[:length]) {
 				require.True(t, 0 < i && i < length, "index %d in %s", i, command[:length])
 			}
 		}

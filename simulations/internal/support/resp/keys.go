@@ -1,4 +1,4 @@
-package realredis
+package resp
 
 import (
 	"slices"
