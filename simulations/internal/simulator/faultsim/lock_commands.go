@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"redislocklab/simulations/internal/model/trace"
+	"redislocklab/simulations/internal/support/resp"
 )
 
 // SendsForLock reports whether the events have a command with a lock's name or key. A process's heartbeat on another key
@@ -26,6 +27,18 @@ func (s *Step) MayBeForLock(name, key string) bool {
 		return true
 	}
 	return slices.ContainsFunc(s.cmd.Args(), func(arg any) bool { return namesLock(ArgText(arg), name, key) })
+}
+
+// UsesKey reports whether exactly that key is among the keys of a command or of its transaction. The other arguments
+// count only for a script that declares no keys.
+func UsesKey(c trace.Command, key string) bool {
+	command := append([]string{c.Name}, c.Args...)
+	keys := resp.KeysOf(command)
+	if len(keys) == 0 && strings.HasPrefix(c.Name, "eval") {
+		return slices.Contains(c.Args, key)
+	}
+	return slices.ContainsFunc(keys, func(i int) bool { return command[i] == key }) ||
+		slices.ContainsFunc(c.Transaction, func(inner trace.Command) bool { return UsesKey(inner, key) })
 }
 
 func namesLock(arg, name, key string) bool {

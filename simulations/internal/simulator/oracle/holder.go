@@ -65,8 +65,8 @@ type Holder struct {
 	// command of a later call is carried out. A call that sends nothing also resets it, because it did not try.
 	LostOne bool
 
-	// Delayed excuses a loss that was reported too early: the last command or its reply was lost or
-	// late, or the process has been paused since. Reset by a call of TryLock or Lock, and by the next command
+	// Delayed excuses a loss that was reported too early: a command or its reply was lost or late, or the
+	// process has been paused. Reset by a call of TryLock or Lock, and by the next command on the lock's key
 	// that is on time, unless the call that was delayed sends it (see StaysDelayed).
 	Delayed bool
 }

@@ -23,7 +23,7 @@ type countingLock struct {
 	before, after int           // how many commands an attempt sends before its SET, and after a successful one
 	sleep         time.Duration // before each of the latter
 	fromCall      bool          // Lock wrongly counts the lease from the start of its wait
-	givesUpAfter  time.Duration // if it is not 0, the holder sends a command so long after the call and then reports a loss
+	givesUpAfter  time.Duration // if it is not 0, the holder reads its key so long after the call and then reports a loss
 }
 
 func (c countingLock) subject() locks.Subject {
@@ -42,7 +42,7 @@ func (c countingLock) subject() locks.Subject {
 		context.AfterFunc(held, cancel)
 		if c.givesUpAfter > 0 {
 			time.AfterFunc(c.givesUpAfter, func() {
-				l.Client.Incr(held, "heartbeats")
+				l.Client.Get(held, l.Key)
 				cancel()
 			})
 		}
@@ -67,7 +67,7 @@ func (c countingLock) subject() locks.Subject {
 }
 
 // hasFalseLoss plays a story in which A acquires the lock, and waits until A is told of a loss.
-func hasFalseLoss(t *testing.T, lock countingLock, story func(*world.World)) (isFalse bool) {
+func hasFalseLoss(t *testing.T, lock interface{ subject() locks.Subject }, story func(*world.World)) (isFalse bool) {
 	require.Nil(t, embedded.Run(t, lock.subject(), 3, []oracle.Invariant{oracle.Told}, func(w *world.World) {
 		w.RunScenario(world.Scenario{Story: func(w *world.World) { story(w); w.Advance(ttl) }}, 1)
 		require.True(t, slices.ContainsFunc(w.Trace(), func(e trace.Event) bool { return e.Kind == trace.Told && e.Actor == "A" }))

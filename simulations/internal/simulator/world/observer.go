@@ -1,6 +1,8 @@
 package world
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"redislocklab/simulations/internal/model/faults"
@@ -20,7 +22,8 @@ func (o observer) Record(p *faultsim.Process, e trace.Event) {
 	case trace.Stopped:
 		h.Stopped = true
 		if e.Command.Name == "" { // a pause before a command counts when that command departs
-			h.StoppedAt, h.Delayed = o.now(), true
+			h.StoppedAt = o.now()
+			o.excuse(a, faults.EarlyLoss)
 		}
 	case trace.WentOn:
 		h.Stopped, a.pausedUntil = false, o.now()
@@ -38,7 +41,7 @@ func (o observer) excuse(a *Actor, excuses faults.Excuses) {
 		a.holder.LostOne = true
 	}
 	if excuses.Has(faults.EarlyLoss) {
-		a.holder.Delayed = true
+		a.holder.Delayed, a.sentOnTime = true, false
 	}
 	if excuses.Has(faults.LateReturn) {
 		a.sentLate = o.now()
@@ -60,7 +63,10 @@ func (o observer) Departs(p *faultsim.Process, step *faultsim.Step) {
 		o.oracle.ShowPause(&a.holder, step.Since)
 	}
 	isLate := now > step.Since+o.clock.Slack() || p.Far() || p.LosesRequest()
-	a.holder.Delayed = isLate || o.oracle.StaysDelayed(&a.holder, a.attemptBegan)
+	a.sentOnTime = true
+	if isLate || o.oracle.StaysDelayed(&a.holder, a.attemptBegan) {
+		o.excuse(a, faults.EarlyLoss)
+	}
 	if step.Context.Err() != nil { // the client nearly always refuses to send it, so the lock may return late
 		a.sentLate = now
 	}
@@ -76,11 +82,26 @@ func (o observer) Sends(p *faultsim.Process, e trace.Event) func() {
 }
 
 func (o observer) Executed(p *faultsim.Process, e trace.Event) {
-	h := &o.actorOf(p).holder
+	a := o.actorOf(p)
+	h := &a.holder
 	if p.InCall() { // a renewal after the last call gives the process no chance to release the lock
 		h.LostOne = false
 	}
+	leaseEnd := o.oracle.LeaseEnd()
 	o.oracle.Executed(h, e)
+	renewed := o.oracle.LeaseEnd() > leaseEnd // a script may build the lock's key itself
+	if h.Delayed && a.sentOnTime && (renewed || o.isOnLockKey(e.Command)) {
+		h.Delayed = false
+	}
+}
+
+// isOnLockKey reports whether a command can tell its process the state of the lock, which a statistic can't. If no command
+// of the run has named the lock's key, any script may build it, and a lock that needs a prober may have another one.
+func (w *World) isOnLockKey(c trace.Command) bool {
+	key := w.labelToken(w.lockKey) // a trace takes a hashed key for a token
+	usesKey := func(e trace.Event) bool { return faultsim.UsesKey(e.Command, key) }
+	mayHideKey := strings.HasPrefix(c.Name, "eval") || w.prober != nil
+	return faultsim.UsesKey(c, key) || mayHideKey && !slices.ContainsFunc(w.Trace(), usesKey)
 }
 
 func (o observer) ExecutedLate(p *faultsim.Process, e trace.Event) {
