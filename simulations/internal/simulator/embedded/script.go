@@ -58,21 +58,36 @@ func mentionsTime(text string) bool { return strings.Contains(strings.ToUpper(te
 var usesSets = regexp.MustCompile(`(?i)['"](z|smembers)`)
 
 var (
-	// readsLetters finds what a script needs to read parts of a string, to build one, or to be random.
-	readsLetters = regexp.MustCompile(`random|string|concat|json|msgpack|struct|sha1|bit|os\.|\\|\.\.|:\s*\w+\s*\(`)
+	// readsLetters finds what a script needs to read parts of a string, to build or sort strings, or to be random.
+	readsLetters = regexp.MustCompile(`random|string|concat|json|msgpack|struct|sort|sha1|bit|os\.|\\|\.\.|:\s*\w+\s*\(`)
 	// joinsWithColon finds the one way to build a string that is safe: it makes no new token.
 	joinsWithColon = regexp.MustCompile(`\.\.\s*(':'|":")\s*\.\.`)
+
+	// yieldsNumber finds the calls that return a number whatever the letters of a token are: tonumber without a base, TTL and PTTL.
+	yieldsNumber = regexp.MustCompile(`tonumber\s*\((?:[^(),<>]|redis\.p?call\([^()<>]*\))*\)` +
+		`|redis\.p?call\(\s*['"](?i:p?ttl)['"][^()<>]*\)`)
+	// comparesNumbers finds a comparison with a number or a calculation on one side. Lua refuses a string on the other side.
+	comparesNumbers = regexp.MustCompile(`[<>]=?\s*(?:[\d#-]|\w+\s*[-+*/%])|(?:\b\d+|[-+*/%#]\s*\w+)\s*[<>]`)
 )
 
-// looksAtLetters reports whether the effects of a script can depend on the letters of a token.
+// looksAtLetters reports whether the effects of a script can depend on the letters of a token. A variable may
+// contain a base or a string, so every conversion and every comparison by < or > counts unless it is evidently harmless.
 func looksAtLetters(script string) bool {
-	return readsLetters.MatchString(joinsWithColon.ReplaceAllString(script, ""))
+	code := notCode.ReplaceAllString(yieldsNumber.ReplaceAllString(script, " 0 "), `""`)
+	code = comparesNumbers.ReplaceAllString(code, `""`)
+	return strings.Contains(code, "tonumber") || strings.ContainsAny(code, "<>") ||
+		readsLetters.MatchString(joinsWithColon.ReplaceAllString(script, ""))
 }
 
 // tokens are the random words that a script sees. See trace.TokensIn.
 type tokens []string
 
-func tokensIn(seen, script string) tokens { return trace.TokensIn(seen, script) }
+// tokensIn omits short words, which may be IDs, and those that Lua takes for hexadecimal numbers.
+func tokensIn(seen, script string) tokens {
+	return slices.DeleteFunc(trace.TokensIn(seen, script), func(word string) bool {
+		return len(word) < trace.LongTokenLength || strings.HasPrefix(strings.ToLower(strings.TrimLeft(word, "+-")), "0x")
+	})
+}
 
 // placeholder stands for the nth token. It has the token's length, which a script may look at.
 func (t tokens) placeholder(n int) string {

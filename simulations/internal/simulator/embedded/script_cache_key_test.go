@@ -55,6 +55,48 @@ func TestSimilarSituationsAreNotConfused(t *testing.T) {
 	}
 }
 
+// Each script has different results for the two IDs, whatever their length.
+func TestTheCacheNeverReturnsTheResultOfAnotherID(t *testing.T) {
+	scripts := []string{
+		`return tonumber(ARGV[1], 16) % 16`,
+		`return tonumber (ARGV[1], 12) % 12`,
+		`local base = 16 return tonumber(ARGV[1], base) % 16`,
+		`return tonumber((ARGV[1]), tonumber(ARGV[3])) % 16`,
+		`return tonumber(tonumber(ARGV[1], 16)) % 16`,
+		`redis.call('SET', KEYS[1], ARGV[1]) return tonumber(redis.call('GET', KEYS[1]), 16) % 16`,
+		`local convert = tonumber return convert(ARGV[1], 16) % 16`,
+		`local cutoff = 'CUTOFF' return ARGV[1] > cutoff`,
+		`return ARGV[1] > ARGV[2]`,
+		`local ids = {ARGV[1], ARGV[2]} table.sort(ids) return ids[1] == ARGV[1]`,
+	}
+	for _, operator := range []string{"<", ">", "<=", ">="} {
+		for _, constant := range []string{`'CUTOFF'`, `"CUTOFF"`, `[[CUTOFF]]`, `[==[CUTOFF]==]`, `('CUTOFF')`, "--1\n'CUTOFF'--1\n"} {
+			scripts = append(scripts, "return ARGV[1]"+operator+constant, "return "+constant+" "+operator+" ARGV[1]")
+		}
+	}
+	for _, length := range []int{11, 15, 16, 32} {
+		zeros := strings.Repeat("0", length-3)
+		cutoff := zeros + "a2"
+		for _, script := range scripts {
+			script = strings.ReplaceAll(script, "CUTOFF", cutoff)
+			requireOwnResult(t, script, []any{zeros + "a11", cutoff, 16}, []any{zeros + "a32", cutoff, 16})
+		}
+		requireOwnResult(t, `return ARGV[1] % 16`, []any{"0x" + zeros + "1"}, []any{"0x" + zeros + "2"})
+	}
+}
+
+func TestOnlyLongTokensAreHidden(t *testing.T) {
+	require.Equal(t, tokens{"v000000000000016"}, tokensIn("v0000000011 v00000000000015 v000000000000016", "return 1"))
+}
+
+// requireOwnResult runs the script with the first arguments, and checks that the cache doesn't change its next result.
+func requireOwnResult(t *testing.T, script string, first, second []any) {
+	scriptCache.Clear()
+	want := situation{args: second}.run(t, script, interpret)
+	require.NotEqual(t, want, situation{args: first}.run(t, script, runScript), script)
+	require.Equal(t, want, situation{args: second}.run(t, script, runScript), script)
+}
+
 // run returns the reply of the script and the data after it.
 func (s situation) run(t *testing.T, script string, run scriptRunner) (result string) {
 	withServer(t, func(t *testing.T, server *Server, client redis.UniversalClient) {

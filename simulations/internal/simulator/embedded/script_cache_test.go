@@ -4,6 +4,8 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -67,6 +69,20 @@ func TestACachedScriptIsNotInterpreted(t *testing.T) {
 		scriptCache.Range(func(key, _ any) bool { scriptCache.Store(key, scriptEffect{reply: ":42\r\n"}); return true })
 		require.EqualValues(t, 42, reply(), "also with another token")
 	})
+}
+
+// Explorations of the lab's locks take nearly twice as long if their scripts are interpreted each time.
+func TestTheScriptsOfTheLocksCanBeCached(t *testing.T) {
+	for _, pattern := range []string{"../../../../stage*/*.lua", "../../../beyond/*/*.lua"} {
+		files, err := filepath.Glob(pattern)
+		require.NoError(t, err)
+		require.NotEmpty(t, files)
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			require.NoError(t, err)
+			require.False(t, looksAtLetters(string(text)), file)
+		}
+	}
 }
 
 // Everything that a script can see is part of the cache key.
