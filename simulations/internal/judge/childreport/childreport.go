@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/password"
 )
 
 // Report is everything that a child has reported.
@@ -56,14 +57,14 @@ func Environment(file string) []string {
 	return []string{fileVariable + "=" + file, languageVariable + "=" + i18n.Language()}
 }
 
-// Read returns the latest report of a child. It is empty if there is none.
+// Read returns the latest report of a child, with the passwords of addresses masked. It is empty if there is none.
 func Read(file string) (r Report, err error) {
 	text, err := os.ReadFile(file)
 	if os.IsNotExist(err) {
 		return r, nil
 	}
 	if err == nil {
-		err = json.Unmarshal(text, &r)
+		err = json.Unmarshal(password.MaskJSON(text), &r)
 	}
 	return r, err
 }

@@ -12,6 +12,7 @@ import (
 	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/judge/gobuild"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/password"
 )
 
 // executable is a lock that was built together with the judge. Each start is a child process.
@@ -77,6 +78,7 @@ func (p *executable) remove() { _ = os.RemoveAll(p.temp) }
 // refused returns the result for a lock that could not be built. Other errors it passes on.
 func refused(err error) (findings.Judged, error) {
 	if refusal := new(gobuild.Refusal); errors.As(err, &refusal) {
+		refusal.Compiler, refusal.Sentence = password.Mask(refusal.Compiler), password.Mask(refusal.Sentence) // they quote the source
 		if refusal.Compiler != "" {
 			return findings.Judged{Compiler: refusal.Compiler, Cause: refusal.Cause(), Reason: i18n.Text("the lock does not compile")}.Printable(), nil
 		}

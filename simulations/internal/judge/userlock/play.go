@@ -6,6 +6,7 @@ import (
 
 	"redislocklab/simulations/internal/check/game"
 	"redislocklab/simulations/internal/judge/findings"
+	"redislocklab/simulations/internal/support/password"
 )
 
 // Play runs the game with this lock in a child process. Judged explains why the lock cannot be played, or
@@ -27,8 +28,9 @@ func (l Lock) Play(ctx context.Context, root string, in io.Reader, out io.Writer
 		return 0, findings.Judged{}, err
 	}
 	var stderr headTailBuffer
-	child.Stdin, child.Stdout, child.Stderr = in, out, &stderr
-	if err := run(child); err != nil {
+	maskedOut, maskedErr := &password.Writer{To: out}, &password.Writer{To: &stderr}
+	child.Stdin, child.Stdout, child.Stderr = in, maskedOut, maskedErr
+	if err := run(child, maskedOut, maskedErr); err != nil {
 		return 0, findings.Judged{}, err
 	}
 	report, r, err := built.read()

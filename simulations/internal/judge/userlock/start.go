@@ -23,6 +23,7 @@ import (
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/password"
 	"redislocklab/simulations/internal/ui/commands"
 )
 
@@ -63,9 +64,12 @@ func TestPattern(name string) string {
 	return strings.Join(patterns, "/")
 }
 
-// run waits for the child process. Its exit status is no error.
-func run(child *exec.Cmd) error {
+// run waits for the child process and flushes its outputs. Its exit status is no error.
+func run(child *exec.Cmd, outputs ...*password.Writer) error {
 	err := child.Run()
+	for _, output := range outputs {
+		err = cmp.Or(err, output.Flush())
+	}
 	if exit := new(exec.ExitError); errors.As(err, &exit) || errors.Is(err, exec.ErrWaitDelay) {
 		return nil
 	}
@@ -102,11 +106,12 @@ func (p *executable) judge(ctx context.Context, r examine.Request, progress func
 	}
 	child.Env = append(child.Env, intercept.PatienceVariable+"="+p.named.patience().String())
 	var output headTailBuffer
-	child.Stdout, child.Stderr = &output, &output
+	masked := &password.Writer{To: &output}
+	child.Stdout, child.Stderr = masked, masked
 	stop := make(chan struct{})
 	var follower sync.WaitGroup
 	follower.Go(func() { p.follow(progress, stop) })
-	err = run(child)
+	err = run(child, masked)
 	close(stop)
 	follower.Wait() // or the progress line could appear below the result
 	if err := cmp.Or(ctx.Err(), err); err != nil {

@@ -1,0 +1,78 @@
+package password
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// requireMasked checks Mask, MaskJSON, and a Writer with pieces of every size.
+func requireMasked(t *testing.T, want, text string) {
+	t.Helper()
+	require.Equal(t, want, Mask(text))
+
+	document, err := json.Marshal(map[string][]string{"texts": {"redis://host:1", text, "a@b"}})
+	require.NoError(t, err)
+	var decoded map[string][]string
+	require.NoError(t, json.Unmarshal(MaskJSON(document), &decoded))
+	require.Equal(t, []string{"redis://host:1", want, "a@b"}, decoded["texts"])
+
+	for size := 1; size <= len(text); size++ {
+		var out strings.Builder
+		w := Writer{To: &out}
+		for piece := range slices.Chunk([]byte(text), size) {
+			_, err := w.Write(piece)
+			require.NoError(t, err)
+		}
+		require.NoError(t, w.Flush())
+		require.Equal(t, want, out.String(), "in pieces of %d bytes", size)
+	}
+}
+
+func TestEveryAddressIsMasked(t *testing.T) {
+	t.Setenv("REDIS_URL", "")
+	for _, form := range []string{
+		"redis://:%s@host", "rediss://user:%s@host:6380/3\n", "REDIS://me@work:%s@[::1]:6379", "unix://:%s@/tmp/redis.sock",
+		"dial tcp: address redis://:%s@host:6379: too many colons", `parse "redis://:%s@host:x": ask me@work`,
+		"[redis://:%[1]s@one,redis://two:6379,redis://:%[1]s@three]", "地址redis://:%s@host。",
+	} {
+		for _, secret := range []string{"order", "p%40ss%2F", "a:b@c", "a&b$1'(", "12345"} {
+			requireMasked(t, fmt.Sprintf(form, mask), fmt.Sprintf(form, secret))
+		}
+	}
+}
+
+func TestTheVariableIsMaskedInAnyForm(t *testing.T) {
+	for _, secret := range []string{"order", "a/b#c?d", `a"b\c`, "a@b/c"} {
+		address, masked := "redis://user:"+secret+"@host:6379", "redis://user:"+mask+"@host:6379"
+		t.Setenv("REDIS_URL", address)
+		requireMasked(t, masked, address)
+		requireMasked(t, fmt.Sprintf("parse %q", masked), fmt.Sprintf("parse %q", address))
+		requireMasked(t, strings.TrimPrefix(masked, "redis://"), strings.TrimPrefix(address, "redis://"))
+	}
+}
+
+func TestOtherTextStays(t *testing.T) {
+	for _, address := range []string{"redis://:order@host", "redis://order@host", "redis://host:6379"} {
+		t.Setenv("REDIS_URL", address)
+		for _, text := range []string{
+			"SET lock:{order} order lock:order@2", "redis://host:6379\nme@work", "redis://host:6379/0?client_name=me@work",
+			"redis://order@host:6379", "redis://:@host", "redis://[::1]:6379,me@work", "go-redis/v9@v9.7.0/redis.go:12",
+		} {
+			requireMasked(t, text, text)
+		}
+	}
+}
+
+func TestAWriterHoldsBackLittle(t *testing.T) {
+	var out strings.Builder
+	w := Writer{To: &out}
+	fmt.Fprint(&w, "> ")
+	require.Equal(t, "> ", out.String(), "a player must see the prompt")
+	fmt.Fprint(&w, strings.Repeat("a", 3*longestWord))
+	require.Len(t, w.word, longestWord)
+}
