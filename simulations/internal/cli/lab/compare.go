@@ -77,7 +77,7 @@ func (l *Lab) compareQuality(e workshop.Exercise, files, answer findings.Files) 
 	if err != nil { // the answer is no stage: passing the exercise is all there is to compare
 		return asGood, nil
 	}
-	judged, err = l.runLock(userlock.Lock{Folder: e.Folder, Bounds: explorer.Bounds{Actors: 2}, Offline: true})
+	judged, err = l.runLock(userlock.Lock{Folder: e.Folder, Bounds: explorer.Bounds{Actors: 2}, Offline: true, Exercise: true})
 	if err != nil {
 		return "", err
 	}

@@ -75,8 +75,8 @@ func TestProgramNeverSeesTheTypedAddress(t *testing.T) {
 	}
 }
 
-// A lock in Go shares its process with the judge, which needs REDIS_URL only to run races on the server.
-func TestGoLockSeesTheTypedAddressOnlyForARace(t *testing.T) {
+// A lock's package may need REDIS_URL to initialize itself, so a result can be repeated only with the same environment.
+func TestGoLockAlwaysSeesTheTypedAddress(t *testing.T) {
 	p := newAddressProbe(t)
 	p.write("lock.go", lockWithCounter)
 	p.write("probe.go", `package lock
@@ -86,12 +86,13 @@ import (
 	"strings"
 )
 
-func init() { os.WriteFile(os.Getenv("SEEN"), []byte(strings.Join(os.Environ(), "\n")), 0o600) }
+func init() {
+	os.WriteFile(os.Getenv("SEEN"), []byte(strings.Join(os.Environ(), "\n")), 0o600)
+	os.Stdout.WriteString(os.Getenv("REDIS_URL") + "\n") // the lab must mask the password
+}
 `)
-	for line, want := range map[string][]string{
-		"replay RACE=misdelete": {"REDIS_URL"}, "replay SCHEDULE=AB": nil, "play MOVES=A FAULTS=0": nil,
-	} {
+	for _, line := range []string{"replay RACE=misdelete", "replay SCHEDULE=AB", "play MOVES=A FAULTS=0"} {
 		_, leaks := p.runMake(append(strings.Fields(line), "LOCK="+p.folder, "redis-url="+p.url)...)
-		require.Equal(t, want, leaks, line)
+		require.Equal(t, []string{"REDIS_URL"}, leaks, line)
 	}
 }

@@ -31,6 +31,9 @@ import (
 func (p *executable) command(ctx context.Context, r examine.Request) (*exec.Cmd, error) {
 	r.Command = p.adapter
 	r.Dir = cmp.Or(r.Dir, p.lock.Root)
+	if r.Program == "" && r.Word == "" { // the lock sees REDIS_URL, but the judge has not reserved that database
+		r.Offline = true
+	}
 	text, err := json.Marshal(r)
 	if err != nil {
 		return nil, err
@@ -46,7 +49,7 @@ func (p *executable) command(ctx context.Context, r examine.Request) (*exec.Cmd,
 	}
 	if r.Program != "" {
 		child.Env = append(child.Env, "TMPDIR="+p.temp, "TMP="+p.temp)
-	} else if r.Word == "" && r.Test == "" { // the lock has no use for the server, although a user's own test may need it
+	} else if r.Checklist != nil || p.named.Exercise { // any other package in Go may need the address to initialize itself
 		child.Env = commands.WithoutAddress(child.Env)
 	}
 	child.WaitDelay = 10 * time.Second // for processes that the lock may have started, which keep the output open
