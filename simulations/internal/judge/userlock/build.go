@@ -78,7 +78,8 @@ func (p *executable) remove() { _ = os.RemoveAll(p.temp) }
 // refused returns the result for a lock that could not be built. Other errors it passes on.
 func refused(err error) (findings.Judged, error) {
 	if refusal := new(gobuild.Refusal); errors.As(err, &refusal) {
-		refusal.Compiler, refusal.Sentence = password.Mask(refusal.Compiler), password.Mask(refusal.Sentence) // they quote the source
+		// Both texts may quote an address from the source code.
+		refusal.Compiler, refusal.Sentence = password.Mask(refusal.Compiler), password.Mask(refusal.Sentence)
 		if refusal.Compiler != "" {
 			return findings.Judged{Compiler: refusal.Compiler, Cause: refusal.Cause(), Reason: i18n.Text("the lock does not compile")}.Printable(), nil
 		}

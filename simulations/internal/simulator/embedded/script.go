@@ -63,7 +63,7 @@ var (
 	// joinsWithColon finds the one way to build a string that is safe: it makes no new token.
 	joinsWithColon = regexp.MustCompile(`\.\.\s*(':'|":")\s*\.\.`)
 
-	// yieldsNumber finds the calls that return a number whatever the letters of a token are: tonumber without a base, TTL and PTTL.
+	// yieldsNumber finds the calls whose number never depends on a token: tonumber without a base, TTL and PTTL.
 	yieldsNumber = regexp.MustCompile(`tonumber\s*\((?:[^(),<>]|redis\.p?call\([^()<>]*\))*\)` +
 		`|redis\.p?call\(\s*['"](?i:p?ttl)['"][^()<>]*\)`)
 	// comparesNumbers finds a comparison with a number or a calculation on one side. Lua refuses a string on the other side.

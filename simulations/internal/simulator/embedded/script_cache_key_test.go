@@ -69,8 +69,9 @@ func TestTheCacheNeverReturnsTheResultOfAnotherID(t *testing.T) {
 		`return ARGV[1] > ARGV[2]`,
 		`local ids = {ARGV[1], ARGV[2]} table.sort(ids) return ids[1] == ARGV[1]`,
 	}
+	constants := []string{`'CUTOFF'`, `"CUTOFF"`, `[[CUTOFF]]`, `[==[CUTOFF]==]`, `('CUTOFF')`, "--1\n'CUTOFF'--1\n"}
 	for _, operator := range []string{"<", ">", "<=", ">="} {
-		for _, constant := range []string{`'CUTOFF'`, `"CUTOFF"`, `[[CUTOFF]]`, `[==[CUTOFF]==]`, `('CUTOFF')`, "--1\n'CUTOFF'--1\n"} {
+		for _, constant := range constants {
 			scripts = append(scripts, "return ARGV[1]"+operator+constant, "return "+constant+" "+operator+" ARGV[1]")
 		}
 	}
