@@ -42,8 +42,9 @@
 //   - If a waiter crashes after it was woken, the others may wait for one TTL (maxFree in oracle/handoff.go).
 //   - If the last request of a process was lost, its key may stay, unless it calls the lock again (LostOne in
 //     oracle/holder.go).
-//   - If the last command or reply of a holder was late or lost, it may be told of a loss too early (Delayed there). So may
-//     a holder whose attempt to acquire the lock was late, however many commands followed in that call.
+//   - After a late or lost command or reply, a holder may be told of a loss too early, until its next command on the lock's
+//     key is on time (Delayed there). So may a holder whose attempt to acquire the lock was late, however many commands
+//     followed in that call.
 //   - A request that arrives late may leave a key for one TTL (ExecutedLate in oracle/calls.go).
 //   - A waiter that was paused or awaited a reply may give up after its timeout, but must not report success then
 //     (oracle/calls.go).
