@@ -75,10 +75,10 @@ func (l *Lab) replayLock(args arguments) error {
 	if last.Verdict == verdict.NotOffered && lock.Schedule != "" { // the schedule does not fit the lock
 		return errors.New(strings.TrimSpace(last.Story))
 	}
-	if remark := conclusion.Remark(last); remark != "" && lock.Race == races.LastMoment.Name { // its timeline alone would mislead
+	c := lock.Conclude(judged)
+	if remark := c.RemarkOfReplay(); remark != "" {
 		last.Story += "\n" + drawing.Fill(markdown.Width-4, remark)
 	}
-	c := lock.Conclude(judged)
 	if last.Cause == cause.NeedsWaitContext { // a timeline shows no contexts
 		for _, advice := range c.Guidance {
 			last.Story += "\n" + drawing.Fill(markdown.Width-4, advice)
