@@ -120,7 +120,8 @@ func (l *Lab) lockPage(lock userlock.Lock, c conclusion.Conclusion) report.Page 
 	for _, f := range c.Violations {
 		run := r.run(f)
 		if !run.Drawn() {
-			page.Notes = append(page.Notes, fmt.Sprintf("%s: %s", f.Invariant, f.Sentence()))
+			text := fmt.Sprintf("%s: %s", f.Invariant, f.Sentence())
+			page.Undrawn = append(page.Undrawn, report.Undrawn{Text: text, Remark: conclusion.Remark(f)})
 			continue
 		}
 		highlight := report.Highlight{Title: f.Run.Violation.String() + " " + consequenceOf(f), Runs: []report.Run{run}}
@@ -200,6 +201,9 @@ func (r lockReport) run(f findings.Finding) report.Run {
 		run.Report, run.Schedule = *f.Run, f.Run.Schedule
 	}
 	run.Verdict, run.Reason, run.Schedules = f.Verdict, f.Reason, f.Schedules
+	if f.Verdict == verdict.Broken && !run.NotPromised {
+		run.Remark = conclusion.Remark(f)
+	}
 	run.What, run.About = report.OneInterleaving, f.Invariant
 	if f.Sequences {
 		run.What = i18n.Mark("one sequence of calls")

@@ -66,8 +66,8 @@ func TestReportLock(t *testing.T) {
 
 	panics := page(brokenAtOnce(t))
 	require.Contains(t, panics.Title, "BROKEN: sound")
-	require.Len(t, panics.Notes, 1)
-	require.Contains(t, panics.Notes[0], "no locks today")
+	require.Len(t, panics.Undrawn, 1)
+	require.Contains(t, panics.Undrawn[0].Text, "no locks today")
 }
 
 // requireValidCommands checks that the lab can parse each command on a page and knows the race and the lock that it names.

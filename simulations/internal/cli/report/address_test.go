@@ -122,7 +122,7 @@ func TestNamesAreEscaped(t *testing.T) {
 		}
 	}
 	page := report.Page{
-		Title: htmlName, Notes: []string{htmlName}, Tables: []report.Table{table},
+		Title: htmlName, Undrawn: []report.Undrawn{{Text: htmlName, Remark: htmlName}}, Tables: []report.Table{table},
 		Highlights: []report.Highlight{{Title: htmlName, Runs: table.Rows[2]}},
 	}
 	file := write(t, page)

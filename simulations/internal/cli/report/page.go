@@ -30,7 +30,7 @@ import (
 type Page struct {
 	Title      string      // "": it is about the locks of the lab
 	Summary    []string    // paragraphs at the top: what a verdict means
-	Notes      []string    // texts at the top, such as a message of the Go runtime
+	Undrawn    []Undrawn   // shown below the summary
 	Highlights []Highlight // the page opens with the first one, unless Lab chose another
 	Tables     []Table
 	Orders     []Run // the result of the explorer, for each lock
@@ -39,6 +39,12 @@ type Page struct {
 
 	shop    [][]shopRun // a row for each handler, and a column for each situation
 	opening int         // the index of the highlight that the page opens with
+}
+
+// Undrawn is a violation that has no run to draw.
+type Undrawn struct {
+	Text   string // keeps its lines, because it may quote a message of the Go runtime
+	Remark string // as in a Run
 }
 
 // Table has the results of several races: a row for each race, and a column for each lock.

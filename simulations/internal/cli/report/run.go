@@ -34,6 +34,7 @@ type Run struct {
 	Folder   string // with the source code of the lock; "": the lock is one of the lab's
 	Caption  string // of a highlight: what happens in this run
 	Search   string // of an exploration of the user's lock: the promises that it checks, and its bounds
+	Remark   string // of a violation by the user's lock: its cause and its remedy; "": the run explains itself
 	verdict.Report
 
 	NotPromised bool // the lock does not promise what the race tests
