@@ -17,6 +17,9 @@ type Step struct {
 	Repeated    int    // how many events like the step before it this step stands for; 0: it is one event, or a Group
 	Group       Group  // the steps before it whose repetitions this step stands for; zero: there are none
 
+	// FinalLeases is Nodes after the last event that the step stands for. Repetitions may have renewed a lease by then.
+	FinalLeases []trace.Lease
+
 	symbol string
 }
 
@@ -77,6 +80,7 @@ func stepsWith(tr trace.Trace, describe wording) (steps []Step) {
 		if size, times := repetitions(events, i, min(single-1, maxGroup)); times > 0 {
 			step, count, single = repeated(tr[i:i+size], times), size*times, 0
 		}
+		step.FinalLeases = tr[i+count-1].Nodes
 		steps = append(steps, step)
 		nth = append(nth, slices.Repeat([]int{len(steps)}, count)...)
 		i += count

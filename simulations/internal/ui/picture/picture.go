@@ -73,7 +73,7 @@ func (p plan) draw(steps []drawing.Step, broken bool) Picture {
 			next, end = steps[i+1].At, drawn.Rows[i+1].Y
 		}
 		row.Height = end - row.Y
-		row.Bars = p.bars(steps[i].Event, next, row.Height)
+		row.Bars = p.bars(steps[i], next, row.Height)
 	}
 	return drawn
 }
@@ -140,7 +140,7 @@ func (p plan) nodeOf(name string) int {
 
 // bars are what lasts from one step to the next: a line for each client and server that runs, what each
 // client believes, which clients are paused or work, and the lease, which narrows until it ends.
-func (p plan) bars(e trace.Event, next time.Duration, height int) (drawn shapes) {
+func (p plan) bars(e drawing.Step, next time.Duration, height int) (drawn shapes) {
 	switch e.Kind {
 	case trace.Crashed:
 		p.crashed[e.Actor] = true
@@ -169,7 +169,7 @@ func (p plan) bars(e trace.Event, next time.Duration, height int) (drawn shapes)
 			bar("s", p.client(i)-3)
 		}
 		switch {
-		case falseBelief(e, name):
+		case falseBelief(e.Event, name):
 			bar("u"+name, p.client(i)+5)
 		case e.Believes(name):
 			bar(name, p.client(i)+5)
@@ -180,7 +180,11 @@ func (p plan) bars(e trace.Event, next time.Duration, height int) (drawn shapes)
 	}
 	for i, lease := range e.Nodes {
 		if lease.Owner != "" {
-			from, to := p.halfWidth(lease, e.At), p.halfWidth(lease, next)
+			from := p.halfWidth(lease, e.At)
+			if final := e.FinalLeases[i]; final.Owner == lease.Owner {
+				lease = final
+			}
+			to := p.halfWidth(lease, next)
 			drawn.add(lease.Owner, "M%d 0h%dL%d %dh%dz", p.node(i)-from, 2*from, p.node(i)+to, height, -2*to)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -45,6 +46,42 @@ func TestRequestThatDoesNotArriveHeadsForItsDestination(t *testing.T) {
 		require.Less(t, endOf(drawn.Rows[0]), redis, kind)
 		require.Greater(t, endOf(drawn.Rows[1]), (redis+database)/2, kind)
 		require.Less(t, endOf(drawn.Rows[1]), database, kind)
+	}
+}
+
+// The bar below folded steps ends as wide as the lease that is left after the last of them.
+func TestFoldedStepsEndWithTheirLastLease(t *testing.T) {
+	const ttl, period = 7 * time.Second, 2 * time.Second
+	for name, test := range map[string]struct {
+		group []string
+		ttl   time.Duration // of the first lease
+		want  int           // the bar's width
+	}{
+		"a renewal":                {[]string{"pexpire"}, ttl, 12},
+		"a renewal and a question": {[]string{"pexpire", "get"}, ttl, 12},
+		"a question and a renewal": {[]string{"get", "pexpire"}, ttl, 12},
+		"no renewal":               {[]string{"get"}, 7 * period, 2},
+	} {
+		var run trace.Trace
+		at, ends := time.Duration(0), test.ttl
+		add := func(command string) {
+			if command == "pexpire" {
+				ends = at + ttl
+			}
+			run = append(run, trace.Event{At: at, Kind: trace.Carried, Actor: "A", Command: trace.Command{Name: command},
+				Owner: "A", Ends: ends, Nodes: []trace.Lease{{Owner: "A", Ends: ends}}})
+		}
+		for range 7 {
+			for _, command := range test.group {
+				add(command)
+			}
+			at += period
+		}
+		add("exists")
+		rows := picture.Of(run, false).Rows
+		require.Len(t, rows, len(test.group)+2, name)
+		bar := regexp.MustCompile(`{A M\d+ 0h\d+L\d+ \d+h-?(\d+)z`).FindStringSubmatch(fmt.Sprint(rows[len(rows)-2].Bars))
+		require.Equal(t, strconv.Itoa(test.want), bar[1], name)
 	}
 }
 
