@@ -55,6 +55,7 @@ func TestPageSaysOnlyWhatTheFirstCheckDid(t *testing.T) {
 		page := newLab(t).lockPage(lock, lock.Conclude(judged))
 		require.Contains(t, page.Title, "BROKEN: sound", name)
 		require.Empty(t, page.Orders, name)
+		require.Empty(t, lock.Conclude(judged).Tested, name)
 		require.NotEmpty(t, len(page.Highlights)+len(page.Undrawn), name)
 		for _, h := range page.Highlights {
 			require.Len(t, h.Runs, 1, "%s: a stage's run of the race is no comparison", name)

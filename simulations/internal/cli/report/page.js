@@ -124,10 +124,12 @@ function targetRow({ shown, rows, current }, target) {
   return row !== current && row >= 1 && row <= rows.length ? row : undefined;
 }
 
-// listComparisons offers the other locks with the same race or schedule, or the other handlers in the same case.
+// listComparisons offers the other locks with the same race or schedule, or the other handlers in the same case. A
+// failed first check has the address of a race that never began, so it has nothing to be compared with.
 function listComparisons({ shown: [run, other] }) {
+  const isComparable = ({ element }) => !element.matches('.inapplicable, .first-check') && !run.element.matches('.first-check');
   const others = runs.filter(candidate => candidate !== run && ['race', 'schedule', 'case'].every(key => candidate[key] === run[key]))
-    .filter(candidate => candidate === other || !candidate.element.matches('.inapplicable'));
+    .filter(candidate => candidate === other || isComparable(candidate));
   byID('compare').replaceChildren(new Option(run.handler ? localize('no other handler') : localize('no other lock'), ''),
     ...others.map(candidate => new Option(candidate.name, candidate.element.id, false, candidate === other)));
 }

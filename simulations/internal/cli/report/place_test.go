@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"redislocklab/simulations"
+	"redislocklab/simulations/internal/cli/report"
 	"redislocklab/simulations/internal/support/i18n"
 )
 
@@ -141,6 +143,25 @@ func TestComparisonsOmitAHandlerThatTheFaultCannotAffect(t *testing.T) {
 	offered := run[[]string](c, `[...byID('compare').options].map(option => option.text)`)
 	require.Contains(t, offered, "script")
 	require.NotContains(t, offered, "update")
+}
+
+func TestFailedFirstCheckIsNotCompared(t *testing.T) {
+	c := startChromium(t)
+	table := report.Races(t, "", simulations.Scenarios()[1:2], simulations.Stages()[:3])
+	row := table.Rows[0]
+	row[0].Preflight = true
+	require.True(t, row[0].FailsFirstCheck())
+	c.open(write(t, report.Page{Tables: []report.Table{table}}), "")
+	const readOffered = `[...byID('compare').options].slice(1).map(option => option.text)`
+	c.visit(row[0].Address())
+	require.Empty(t, run[[]string](c, readOffered))
+	c.visit(row[1].Address())
+	require.Equal(t, []string{row[2].Lock}, run[[]string](c, readOffered))
+
+	c.visit(report.Highlight{Runs: row[:2]}.Address()) // A reader may have stored this address.
+	require.Empty(t, run[opened](c, readOpened).Error)
+	require.Equal(t, []string{row[1].Lock}, run[[]string](c, readOffered))
+	require.Empty(t, c.console)
 }
 
 func TestNoPictureShowsBesideTheControls(t *testing.T) {

@@ -36,7 +36,7 @@ func (c Conclusion) Scope() []SentenceList {
 func (c Conclusion) tested() (sentences []string) {
 	played := map[string]bool{}
 	for _, f := range slices.Concat(c.Races, c.ServerRaces) {
-		if f.HasVerdict() {
+		if f.HasVerdict() && (f.Run == nil || !f.Run.Preflight) { // A race never begins if the lock fails the first check.
 			played[f.Race] = true
 		}
 	}
