@@ -39,3 +39,30 @@ func TestListOfStepsIsWholeAndKeepsItsSide(t *testing.T) {
 	}
 	require.Empty(t, c.console)
 }
+
+// The source above the list grows while the reader steps, which must move neither the marked row out of sight nor the button.
+func TestNextFollowsTheListAndStaysBelowThePointer(t *testing.T) {
+	c, file, _ := startLab(t)
+	c.open(file, "")
+	for _, width := range []int{768, 900, 1024, 1280} {
+		c.resize(width, 800)
+		for _, address := range []string{
+			"race=gc-pause&lock=stage2_owner_token", "race=handoff&lock=stage4_blocking", tallRun, gcPauseBeside, shopPause,
+		} {
+			for _, place := range []string{"start", "center"} {
+				c.visit(address + "&step=1")
+				run[any](c, `for (const { element } of currentView().shown) element.querySelector('details').open = true;
+					currentView().shown[0].element.querySelector('summary').scrollIntoView({ block: %q })`, place)
+				c.settle()
+				click := c.pointAt("[data-target=next]")
+				for step := 2; step <= run[int](c, `currentView().rows.length`); step++ {
+					click()
+					require.Equal(t, step, run[int](c, `currentView().current`), "%s, %d px, %s", address, width, place)
+					require.True(t, run[bool](c, `currentView().shown.map(markedRow).every(`+isInSight+`)`),
+						"%s, step %d, %d px, %s", address, step, width, place)
+				}
+			}
+		}
+	}
+	require.Empty(t, c.console)
+}
