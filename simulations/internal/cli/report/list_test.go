@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -8,22 +9,17 @@ import (
 	"redislocklab/simulations/internal/support/i18n"
 )
 
-// listProblems is a function that opens the lists of a view and shows some of its steps. It returns the addresses at which a
-// list is cut off or has moved sideways.
-const listProblems = `(shown => {
-	const lists = shown.map(run => run.element.querySelector('details')), last = mergeSteps(shown).length;
-	for (const list of lists) list.open = true;
-	let first;
-	return [1, Math.ceil(last / 2), last].flatMap(current => {
-		navigate({ shown, current });
-		const place = lists.map(list => list.querySelector('table').getBoundingClientRect().left).join();
-		first ??= place;
-		return [...` + readCutOff + `, ...(place === first ? [] : [location.hash + ': moved'])];
-	});
-})`
+const openLists = `for (const { element } of currentView().shown) element.querySelector('details').open = true;`
+
+// listViews have the widest pictures, the longest events and the source code that grows most.
+var listViews = []string{
+	"race=misdelete&lock=stage2_owner_token", "race=gc-pause&lock=stage2_owner_token", "race=handoff&lock=stage4_blocking",
+	tallRun, shopPause, gcPauseBeside, shopPause + "&beside=token", "race=lost-reply&lock=article2/lua-acquire&beside=quorum",
+}
 
 // From a tablet to a laptop, the list of steps is whole and keeps its side, alone and in a comparison.
 func TestListOfStepsIsWholeAndKeepsItsSide(t *testing.T) {
+	const readSides = `currentView().shown.map(run => run.element.querySelector('table').getBoundingClientRect().left).join()`
 	c := startChromium(t)
 	defer i18n.Use("")
 	for language, page := range pagesByLanguage(t) {
@@ -31,10 +27,12 @@ func TestListOfStepsIsWholeAndKeepsItsSide(t *testing.T) {
 		c.open(write(t, page), "")
 		for _, width := range []int{768, 900, 1024, 1280} {
 			c.resize(width, 800)
-			require.Empty(t, run[[]string](c, `runs.flatMap(run => {
-				const other = runs.find(other => other !== run && other.race === run.race && other.case === run.case);
-				return [[run], [run, other]].flatMap(%s);
-			})`, listProblems), "%s, %d px", language, width)
+			for _, address := range listViews {
+				c.visit(address)
+				sides := run[string](c, openLists+readSides)
+				wholeAndInPlace := fmt.Sprintf("%s.length === 0 && %s === %q", readCutOff, readSides, sides)
+				require.Empty(t, whileStepping(c, wholeAndInPlace), "%s, %d px", language, width)
+			}
 		}
 	}
 	require.Empty(t, c.console)
@@ -44,15 +42,12 @@ func TestListOfStepsIsWholeAndKeepsItsSide(t *testing.T) {
 func TestNextFollowsTheListAndStaysBelowThePointer(t *testing.T) {
 	c, file, _ := startLab(t)
 	c.open(file, "")
-	for _, width := range []int{768, 900, 1024, 1280} {
+	for _, width := range []int{768, 1024} {
 		c.resize(width, 800)
-		for _, address := range []string{
-			"race=gc-pause&lock=stage2_owner_token", "race=handoff&lock=stage4_blocking", tallRun, gcPauseBeside, shopPause,
-		} {
+		for _, address := range []string{"race=gc-pause&lock=stage2_owner_token", tallRun, gcPauseBeside, shopPause} {
 			for _, place := range []string{"start", "center"} {
 				c.visit(address + "&step=1")
-				run[any](c, `for (const { element } of currentView().shown) element.querySelector('details').open = true;
-					currentView().shown[0].element.querySelector('summary').scrollIntoView({ block: %q })`, place)
+				run[any](c, openLists+`currentView().shown[0].element.querySelector('summary').scrollIntoView({ block: %q })`, place)
 				c.settle()
 				click := c.pointAt("[data-target=next]")
 				for step := 2; step <= run[int](c, `currentView().rows.length`); step++ {

@@ -159,7 +159,7 @@ func TestFailedFirstCheckIsNotCompared(t *testing.T) {
 	require.Equal(t, []string{row[2].Lock}, run[[]string](c, readOffered))
 
 	c.visit(report.Highlight{Runs: row[:2]}.Address()) // A reader may have stored this address.
-	require.Empty(t, run[opened](c, readOpened).Error)
+	require.Empty(t, run[string](c, `byID('error').textContent`))
 	require.Equal(t, []string{row[1].Lock}, run[[]string](c, readOffered))
 	require.Empty(t, c.console)
 }
