@@ -47,7 +47,8 @@ func TestNextFollowsTheListAndStaysBelowThePointer(t *testing.T) {
 		for _, address := range []string{"race=gc-pause&lock=stage2_owner_token", tallRun, gcPauseBeside, shopPause} {
 			for _, place := range []string{"start", "center"} {
 				c.visit(address + "&step=1")
-				run[any](c, openLists+`currentView().shown[0].element.querySelector('summary').scrollIntoView({ block: %q })`, place)
+				run[any](c, openLists+`currentView().shown[0].element
+					.querySelector('summary').scrollIntoView({ block: %q })`, place)
 				c.settle()
 				click := c.pointAt("[data-target=next]")
 				for step := 2; step <= run[int](c, `currentView().rows.length`); step++ {
