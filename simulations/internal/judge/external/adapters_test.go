@@ -116,6 +116,17 @@ func replaceIn(t *testing.T, file, old, new string) {
 	require.NoError(t, os.WriteFile(file, []byte(strings.Replace(string(text), old, new, 1)), 0o600))
 }
 
+// choosing-a-lock.md describes this failure.
+func TestRedissonWithItsWatchdogFailsLateUnlock(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	lock := javaLock(t, "RedissonWatchdogLock")
+	lock.Race = "late-unlock"
+	c, races := judge(t, lock)
+	require.Equal(t, verdict.Broken, races[lock.Race])
+	require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(c.Last()))
+}
+
 // These judgements mostly wait, so they run at once, whatever the flag -parallel allows. Java gets only one race: the
 // tests of package peers play the others.
 func TestAdaptersWithWatchdogThroughTheJudge(t *testing.T) {
