@@ -10,6 +10,7 @@ import (
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/support/i18n"
+	"redislocklab/simulations/internal/support/password"
 	"redislocklab/simulations/internal/support/printable"
 )
 
@@ -117,6 +118,7 @@ func reply(c trace.Command) string {
 }
 
 func shorten(value string) string {
+	value = password.Mask(value) // as in plain
 	if utf8.RuneCountInString(value) > longest {
 		return string([]rune(value)[:longest-1]) + "…"
 	}
@@ -126,8 +128,9 @@ func shorten(value string) string {
 // longest is the number of letters of a reply that are drawn.
 const longest = 60
 
-// plain returns a text that fits into a timeline: a lock may send anything.
-func plain(text string) string { return printable.Line(text, 200) }
+// plain returns a text that fits into a timeline: a lock may send anything. It masks passwords, because an address can
+// no longer be recognized once the timeline has cut or wrapped it.
+func plain(text string) string { return printable.Line(password.Mask(text), 200) }
 
 // seconds formats a number of units; text that is no number stays as it is.
 func seconds(n string, unit time.Duration) string {

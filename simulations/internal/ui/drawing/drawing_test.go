@@ -99,3 +99,19 @@ func TestChineseTextIsWrapped(t *testing.T) {
 	require.Equal(t, "a “锁”\n", Fill(10, "a “锁”"))
 	require.Equal(t, "四个\n字。\n", Fill(7, "四个字。"), "no line begins with a full stop")
 }
+
+// The game draws its timeline in the lock's own process, so the parent only sees the pieces of an address.
+func TestTimelineMasksAPasswordBeforeItCutsOrWraps(t *testing.T) {
+	for _, length := range []int{1, 10, 100} {
+		address := "redis://:" + strings.Repeat("Qz", length) + "@host:6379"
+		run := trace.Trace{
+			{Kind: trace.Failed, Actor: "A", Call: "Unlock", Error: "cannot reach " + address},
+			{Kind: trace.Carried, Actor: "B", Command: trace.Command{Name: "get", Reply: trace.Reply{Text: address}}},
+			{Kind: trace.Carried, Actor: "B", Command: trace.Command{Name: "sadd", Args: []string{"servers", address}}},
+		}
+		for _, timeline := range []string{Lanes(run), RawLanes(run), Rows(run, columns)} {
+			require.NotContains(t, timeline, "Qz")
+			require.Contains(t, timeline, "xxxxx")
+		}
+	}
+}
