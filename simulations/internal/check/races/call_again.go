@@ -71,7 +71,7 @@ func (r run) callAgain(a, rival *world.Actor, call func()) {
 	// The second call's requests are fast. If the cleanup is still waiting for a delayed reply, it sends the first request after it.
 	began := len(r.Trace())
 	a.DelayRequests(cleanupDelay, func() bool {
-		since := r.Trace()[min(began, len(r.Trace())):]
+		since := r.Trace()[min(began, len(r.Trace())):] // a violation can shorten the trace
 		return since.Has(trace.ReplyArrived) && !since.Has(trace.Delayed)
 	})
 	call()

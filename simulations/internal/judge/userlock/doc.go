@@ -27,9 +27,9 @@
 // Once a release has been sent for an owner token, or may still be sent, the lock must never acquire with that token again. In
 // the race wait-again, Lock times out after Redis has granted the lock, but before the reply arrives. In try-again, a reply
 // to TryLock is lost. The caller then repeats the call on the same object. That call may fail, but if it succeeds, the first
-// call's release must not let another process in. The second call can overtake that release, because the requests between the
-// fault and the second call take a second, as does the first request after the delayed reply. So waiting for the last reply
-// doesn't make a kept token safe. A late release by Unlock is part of the sequences, or of the race late-unlock in real time.
+// call's release must not let another process in. The races delay that release by 1 s, so the repeated call can overtake it,
+// even if Lock has waited for its last reply. A late release by Unlock is part of the sequences, or of the race late-unlock in
+// real time.
 //
 // If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
 // commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.
@@ -130,6 +130,10 @@
 //     picked the wrong one of several keys, name the right one in Subject.Key: see "Locks in Go".
 //   - Both races about a lost key have a rival, so they pass a watchdog that notices only another acquisition, for example by
 //     the fencing counter. Such a watchdog misses a lost key that no other process has acquired.
+//   - A watchdog may report a loss early after a failed renewal, until its next command on the lock's key is answered. A script
+//     counts as such a command if it declares that key, or if it declares none and has the key as an argument. So a script
+//     that only records a statistic can cause a false alarm.
+//   - The judge masks a password only as part of an address, and not if the lock prints it by itself.
 //   - The judge can miss a Lock that counts its lease from the reply only after a wait.
 //   - The judge asks a program about a loss only 50 times per lease. A watchdog that counts from the send but leaves no margin
 //     can therefore be BROKEN, because the judge learns of the loss too late.
