@@ -68,7 +68,7 @@ func (r run) callAgain(a, rival *world.Actor, call func()) {
 	}
 	r.Advance(ttl / 100) // a cleanup in the background leaves first
 
-	// The second call's requests are fast. If the cleanup is still waiting for a delayed reply, it sends the first request after it.
+	// The second call's requests are fast. A cleanup that still waits for a delayed reply sends the first request after it.
 	began := len(r.Trace())
 	a.DelayRequests(cleanupDelay, func() bool {
 		since := r.Trace()[min(began, len(r.Trace())):] // a violation can shorten the trace

@@ -151,7 +151,7 @@ func TestTimelineShowsTheSlowRelease(t *testing.T) {
 	for _, race := range []races.Race{races.WaitAgain, races.TryAgain} {
 		for _, design := range []string{"releases at once", "releases after the reply", "waits for its last reply"} {
 			report := playAgain(t, race, impatientWith(design, false), verdict.Broken)
-			require.Regexp(t, `(?s)release script -> delayed.*late request arrives[^\n]*\n[^\n]*release script -> 1`, report.String())
+			require.Regexp(t, `(?s:release script -> delayed.*)late request arrives.*\n.*release script -> 1`, report.String())
 		}
 	}
 }

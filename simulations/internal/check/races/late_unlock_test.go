@@ -35,7 +35,9 @@ func reusedWith(design string, renewsToken bool) locks.Subject {
 	}}
 }
 
-var releaseIfOwner = redis.NewScript("if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0")
+var releaseIfOwner = redis.NewScript(`
+	if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end
+	return 0`)
 
 func (l *reused) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
 	if l.held && l.design == "demands another Unlock" {
@@ -87,7 +89,7 @@ func (l *reused) Unlock(ctx context.Context) (err error) {
 	return err
 }
 
-// The value of each entry is the verdict of late-unlock.
+// withNewToken has the verdicts of late-unlock without and with a new token for each acquisition.
 var withNewToken = map[bool]verdict.Verdict{false: verdict.Broken, true: verdict.Holds}
 
 func TestLateUnlockMustSpareTheNextAcquisition(t *testing.T) {
@@ -96,7 +98,8 @@ func TestLateUnlockMustSpareTheNextAcquisition(t *testing.T) {
 	} {
 		t.Run(design, func(t *testing.T) {
 			for renewsToken, want := range withNewToken {
-				report := races.NewSimulation(reusedWith(design, renewsToken), races.Traits{}).Play(t, races.LateUnlock, oracle.OwnerOnly)
+				simulation := races.NewSimulation(reusedWith(design, renewsToken), races.Traits{})
+				report := simulation.Play(t, races.LateUnlock, oracle.OwnerOnly)
 				report.Require(t, want, oracle.Exclusion)
 				require.Regexp(t, `(?s)-> delayed.*working.*late request arrives`, report.String())
 			}

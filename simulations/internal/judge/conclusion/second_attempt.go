@@ -23,8 +23,9 @@ func remarkOnSecondAttempt(f findings.Finding) string {
 			"token again. Release only the abandoned attempt's token, and give the next call a new one.")
 	case releasesSecondCall(f):
 		return i18n.Text("A's first TryLock failed and released its attempt, but the release arrived late and deleted the key " +
-			"of A's second TryLock. Once a release has been sent for an owner token, or may still be sent, never acquire with that " +
-			"token again. After an error, either keep the token and send no release, or release it and give the next call a new one.")
+			"of A's second TryLock. Once a release has been sent for an owner token, or may still be sent, " +
+			"never acquire with that token again. " +
+			"After an error, either keep the token and send no release, or release it and give the next call a new one.")
 	case keepsLeaseOfFailedCall(f):
 		return i18n.Text("The retry succeeded with the key of the failed call, but the key kept its old expiry time. " +
 			"A retry that recognizes its own key must also restart the lease, which SET NX GET doesn't do.")
