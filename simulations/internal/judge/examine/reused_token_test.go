@@ -57,3 +57,19 @@ func TestProgramThatReusesItsToken(t *testing.T) {
 		})
 	}
 }
+
+// The judge finds out in an earlier race that such a program needs a real server, but a replay has no earlier race.
+func TestReplayOfAFixedSequenceThatTheEmbeddedRedisCannotRun(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	for race, want := range map[string]verdict.Verdict{races.LateUnlock.Name: verdict.Broken, races.FailedTry.Name: verdict.Holds} {
+		t.Run(race, func(t *testing.T) {
+			t.Parallel()
+			lock := programWith(t, examine.LimitedPrefix+"header") // its token comes from the constructor
+			lock.Race = race
+			c := concludeLock(t, lock)
+			require.Contains(t, c.RealTime, "the script header", c.Reason)
+			c.Last().Run.Require(t, want, oracle.Exclusion)
+		})
+	}
+}
