@@ -174,6 +174,9 @@
 //   - A client stored in a package variable cannot be used with the Crash fault
 //     or in a later run.
 //   - A panic in a goroutine started by your code crashes the test binary.
+//   - The goroutines of one process can run in parallel, for example when a run
+//     ends early. Guard the memory that they share with a mutex, also in a fake,
+//     and unlock it before the next step or sleep.
 //
 // # Background goroutines
 //

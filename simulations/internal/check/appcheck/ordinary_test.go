@@ -133,25 +133,35 @@ func TestGoroutinesThatBeginAlike(t *testing.T) {
 			seen := map[string]bool{}
 			bounds := within(0, 0)
 			bounds.Preemptions = Unlimited
-			result := explore(t, func(run *Run) {
-				order := ""
+			program := func(run *Run) {
+				var order string
+				var mu sync.Mutex
+				note := func(i int) {
+					mu.Lock()
+					defer mu.Unlock()
+					order += fmt.Sprint(i)
+				}
 				run.Process(func(ctx context.Context, client *redis.Client) {
 					var all sync.WaitGroup
 					for i, command := range []string{"incr", "decr", "del"} {
 						start(&all, func() {
 							client.Get(ctx, "user")
-							order += fmt.Sprint(i)
+							note(i)
 							client.Do(ctx, command, "n")
-							order += fmt.Sprint(i)
+							note(i)
 						})
 					}
 					all.Wait()
 				})
 				run.Wait()
 				seen[order] = true
-			}, bounds)
-			require.Empty(t, result.Failure)
+			}
+			require.Empty(t, explore(t, program, bounds).Failure)
 			require.ElementsMatch(t, orders([]int{2, 2, 2}, -1, Unlimited), slices.Collect(maps.Keys(seen)))
+
+			// A run that ends early wakes all three goroutines at once. The search rarely has one, so force it for the race detector.
+			_, err := Replay(t, program, bounds, "AB")
+			require.EqualError(t, err, fmt.Sprintf(notEnabled, 2, "B"))
 		})
 	}
 }
