@@ -17,8 +17,8 @@ const mask = "xxxxx" // as in url.URL.Redacted
 var (
 	// inAddress finds the password of a well-formed address, which extends to the last @ before the path.
 	inAddress = regexp.MustCompile(`(?i)((?:rediss?|unix)://[^\s:/?#"\[]*:)[^\s/?#"]+@`)
-	// inVariable finds the user, the password and the host in REDIS_URL, even if some characters are not escaped.
-	inVariable = regexp.MustCompile(`(?s)^(?:\w+://([^:]*))?:(.+)(@[^:/?]*)`)
+	// inVariable finds the password and the host in REDIS_URL, even if the user has not escaped some characters.
+	inVariable = regexp.MustCompile(`(?s)^(?:\w+://[^:]*)?:(.+)(@[^:/?]*)`)
 	jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
 )
 
@@ -29,12 +29,10 @@ func Mask(text string) string {
 		return text
 	}
 	if found := inVariable.FindStringSubmatch(os.Getenv("REDIS_URL")); found != nil {
-		user, secret, host := regexp.QuoteMeta(found[1]), found[2], regexp.QuoteMeta(found[3])
+		secret, host := found[1], found[2]
 		quoted := strconv.Quote(secret)
-		forms := regexp.QuoteMeta(secret) + "|" + regexp.QuoteMeta(quoted[1:len(quoted)-1])
-		// The address must not continue a word, or a key such as lock:order@host would give the password away.
-		if address, err := regexp.Compile(`((?:^|\W)` + user + `:)(?:` + forms + `)(` + host + `)`); err == nil {
-			text = address.ReplaceAllString(text, "${1}"+mask+"${2}")
+		for _, form := range []string{secret, quoted[1 : len(quoted)-1]} {
+			text = strings.ReplaceAll(text, ":"+form+host, ":"+mask+host)
 		}
 	}
 	return inAddress.ReplaceAllString(text, "${1}"+mask+"@")

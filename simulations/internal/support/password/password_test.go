@@ -56,11 +56,20 @@ func TestTheVariableIsMaskedInAnyForm(t *testing.T) {
 	}
 }
 
+func TestNothingBeforeThePasswordPreventsMasking(t *testing.T) {
+	for _, address := range []string{"redis://app:se/cret@host:6379", "redis://:se/cret@host:6379"} {
+		t.Setenv("REDIS_URL", address)
+		for _, before := range []string{"", "app", "default", "redis://default", `"cannot reach\n`, `\napp`, "\x1b[31mapp"} {
+			requireMasked(t, before+":"+mask+"@host:6379", before+":se/cret@host:6379")
+		}
+	}
+}
+
 func TestOtherTextStays(t *testing.T) {
 	for _, address := range []string{"redis://:order@host", "redis://order@host", "redis://host:6379"} {
 		t.Setenv("REDIS_URL", address)
 		for _, text := range []string{
-			"SET lock:{order} order lock:order@2", "lock:order@host", "redis://host:6379\nme@work",
+			"SET lock:{order} order lock:order@2", "redis://host:6379\nme@work",
 			"redis://host:6379/0?client_name=me@work",
 			"redis://order@host:6379", "redis://:@host", "redis://[::1]:6379,me@work", "go-redis/v9@v9.7.0/redis.go:12",
 		} {
