@@ -174,9 +174,10 @@
 //   - A client stored in a package variable cannot be used with the Crash fault
 //     or in a later run.
 //   - A panic in a goroutine started by your code crashes the test binary.
-//   - The goroutines of one process can run in parallel, for example when a run
-//     ends early. Guard the memory that they share with a mutex, also in a fake,
-//     and unlock it before the next step or sleep.
+//   - Goroutines that wake up together from a sleep or a wait run in parallel.
+//     So do the remaining goroutines of a process when a run ends early or
+//     after a crash. Call Step before such code touches shared memory, or use a
+//     mutex and unlock it before the next step, sleep or wait.
 //
 // # Background goroutines
 //
