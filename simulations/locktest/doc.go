@@ -175,9 +175,9 @@
 //     or in a later run.
 //   - A panic in a goroutine started by your code crashes the test binary.
 //   - Goroutines that wake up together from a sleep or a wait run in parallel.
-//     So do the remaining goroutines of a process when a run ends early or
-//     after a crash. Call Step before such code touches shared memory, or use a
-//     mutex and unlock it before the next step, sleep or wait.
+//     So do a process's unfinished goroutines when the run ends, even if the
+//     process has crashed. Call Step before such code touches shared memory, or
+//     use a mutex and unlock it before the next step, sleep or wait.
 //
 // # Background goroutines
 //
