@@ -48,8 +48,9 @@ import (
 // prints the race detector's first report. Not every data race stops it, so a
 // pass does not show that the lock has none.
 //
-// TestLock skips races that the lock does not promise to pass. It never uses
-// the server of REDIS_URL.
+// TestLock skips races that the lock does not promise to pass, and accepts a
+// delay of up to one TTL after a lost reply. It never uses the server of
+// REDIS_URL.
 //
 // A test may call TestLock only once. To test several locks, use a subtest for
 // each.

@@ -123,8 +123,10 @@ func (g *Game) help(s state) string {
 	text += wrap(i18n.Sprintf("This game allows %s. For more, start it with EXPIRIES=2, FAULTS=2 or ACTORS=3.", bounds)) + "\n"
 	for _, promise := range bounds.Check {
 		meaning := promise.Meaning()
-		if promise == oracle.NoOrphan && oracle.ExceptLostReplies(g.Levels[s.level]) {
+		if promise == oracle.NoOrphan && oracle.ExcuseOf(g.Levels[s.level]) != oracle.NoExcuse {
 			meaning = i18n.Lookup(oracle.CrashHalf)
+		} else if promise == oracle.NoOrphan && bounds.OrphanExcuse != oracle.NoExcuse {
+			meaning = i18n.Text(oracle.WithoutLostReplies)
 		}
 		text += wrap("- " + string(promise) + i18n.TextIn("label", ": ") + meaning)
 	}

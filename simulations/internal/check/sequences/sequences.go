@@ -33,8 +33,8 @@
 // # Rules
 //
 // Two callers never rely on the lock at once, a free lock is granted, and Unlock frees it. A success promises a whole
-// lease, so a retry that finds its own token after a lost reply must extend the key. A new key must not inherit the
-// longer TTL of an earlier call. A caller may repeat a failed Unlock, but need not, so a watchdog must not keep the lock
+// lease, even if an earlier call has lost its reply and left a key. A new key must not inherit the longer TTL of an
+// earlier call. A caller may repeat a failed Unlock, but need not, so a watchdog must not keep the lock
 // after one. A late release must not delete a later acquisition, so each one needs its own owner token. A late renewal
 // must not bring a released lock back. An error reply is not a success. After NOSCRIPT, a lock must load its script
 // again or send the text. A lock may be reentrant without extending its lease, allow only one use of an object, or end

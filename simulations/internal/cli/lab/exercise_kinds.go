@@ -69,7 +69,7 @@ func checkLine(e workshop.Exercise, f findings.Finding) string {
 	case f.Schedules > 0:
 		const newLine = "\n        "
 		check += newLine + i18n.Sprintf("%s schedules; each keeps these promises:", drawing.Thousands(f.Schedules)) + newLine + list(f.Checked)
-		if f.Bounds != nil && f.Bounds.ExceptLostReplies && slices.Contains(f.Checked, oracle.NoOrphan) {
+		if f.Bounds != nil && f.Bounds.OrphanExcuse != oracle.NoExcuse && slices.Contains(f.Checked, oracle.NoOrphan) {
 			check += newLine + noOrphanMeans()
 		}
 	}

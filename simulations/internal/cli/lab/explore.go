@@ -98,7 +98,7 @@ func describeExploration(r verdict.Report, subject locks.Subject, bounds explore
 	}
 	text := verdictColumn(r.Verdict) + checkedPromises(subject) + "\n        " +
 		i18n.Sprintf("%s schedules through %s states; none breaks a promise.", schedules, states) + "\n"
-	if oracle.ExceptLostReplies(subject) {
+	if oracle.ExcuseOf(subject) != oracle.NoExcuse {
 		text += "\n" + noOrphanMeans() + "\n"
 	}
 	if others := otherPromises(subject); others != "" {

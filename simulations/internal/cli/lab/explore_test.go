@@ -139,7 +139,7 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 			run := explorer.Replay(t, lock, explorer.Bounds{Faults: 1, Check: checked}, "ArA")
 			lockedOut := run.Verdict == verdict.Broken && run.Trace[len(run.Trace)-1].Conflict.Kind == trace.OwnKey
 			require.False(t, lockedOut, "the selection of promises changes what no-orphan means")
-			bounds := explorer.Bounds{ExceptLostReplies: oracle.ExceptLostReplies(lock)}
+			bounds := explorer.Bounds{OrphanExcuse: oracle.ExcuseOf(lock)}
 			require.Contains(t, promiseNames(findings.Finding{Bounds: &bounds}, checked...), "no-orphan (except lost replies and TryLock errors)", lock.Name)
 		}
 	}

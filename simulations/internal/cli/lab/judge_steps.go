@@ -114,8 +114,10 @@ func promiseNames(f findings.Finding, promises ...oracle.Invariant) string {
 	for i, promise := range promises {
 		if slices.Contains(f.Bounds.ExcuseDelays, promise) {
 			names[i] = i18n.Sprintf("%s (apart from delays)", promise)
-		} else if promise == oracle.NoOrphan && f.Bounds.ExceptLostReplies {
+		} else if promise == oracle.NoOrphan && f.Bounds.OrphanExcuse == oracle.AfterFailedTryLock {
 			names[i] = i18n.Text("no-orphan (except lost replies and TryLock errors)")
+		} else if promise == oracle.NoOrphan && f.Bounds.OrphanExcuse == oracle.AfterLostReply {
+			names[i] = i18n.Text("no-orphan (except lost replies)")
 		}
 	}
 	return strings.Join(names, ", ")

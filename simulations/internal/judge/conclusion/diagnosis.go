@@ -58,8 +58,8 @@ func (c Conclusion) lackedStage(violation findings.Finding) (solution string) {
 	switch wrongSuccess := c.acquiresWrongly(violation); {
 	case event.Conflict.Kind == trace.LeaseChanged: // the lessons change a lease only in a watchdog
 		return ""
-	case event.Conflict.Kind == trace.NotReleased && violation.Bounds != nil && c.ExceptLostReplies: // no lost reply has caused it
-		return ""
+	case event.Conflict.Kind == trace.NotReleased && violation.Bounds != nil && c.OrphanExcuse == oracle.AfterFailedTryLock:
+		return "" // neither a wait nor a lost reply has caused it
 	case solution != "":
 		return solution
 	case wrongSuccess && c.waitsIn(violation):

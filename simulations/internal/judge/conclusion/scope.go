@@ -114,6 +114,10 @@ func (c Conclusion) notTested() (sentences []string) {
 	if ttl := c.watchdogUntestedBelow(); c.Verdict == verdict.Holds && ttl > 0 {
 		sentences = append(sentences, i18n.Sprintf("Shorter leases. This pass doesn't show that the watchdog keeps a lease shorter than the judge's TTL of %s.", ttl))
 	}
+	if c.OrphanExcuse == oracle.AfterLostReply && (c.Verdict == verdict.Holds || slices.Contains(c.Kept, oracle.NoOrphan)) {
+		sentences = append(sentences, i18n.Text("Recovery from a lost reply, which is optional. "+
+			"Without it, such a reply can block the lock for one TTL. PROMISES=no-orphan checks it."))
+	}
 	if c.Selected {
 		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))
 	}

@@ -61,10 +61,12 @@ func TestAPassNamesTheContextsThatItDidNotCancel(t *testing.T) {
 	}
 }
 
-// Stage 4 teaches what to do after a lost reply, which is never the cause if the lock can't wait.
-func TestUnreleasedKeyNamesALessonOnlyForLostReplies(t *testing.T) {
-	for exceptLostReplies, stage := range map[bool]string{false: "4", true: ""} {
-		c := Conclusion{Judged: findings.Judged{ExceptLostReplies: exceptLostReplies}}
+// Stage 4 shows how a wait cleans up, which is never the cause if the lock can't wait.
+func TestUnreleasedKeyNamesALessonOnlyIfTheLockCanWait(t *testing.T) {
+	for excuse, stage := range map[oracle.OrphanExcuse]string{
+		oracle.NoExcuse: "4", oracle.AfterLostReply: "4", oracle.AfterFailedTryLock: "",
+	} {
+		c := Conclusion{Judged: findings.Judged{OrphanExcuse: excuse}}
 		require.Equal(t, stage, c.lackedStage(unreleased()))
 	}
 }

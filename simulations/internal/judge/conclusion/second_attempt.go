@@ -12,23 +12,24 @@ import (
 )
 
 // A lock that keeps its owner token after a failed call can make two mistakes in the next one. The optional part of lesson 4
-// explains both.
+// has the same advice.
+const (
+	neverAfterRelease = "Once a release has been sent for an owner token, or may still be sent, never acquire with that token again. "
+	tokenRule         = "Create the token in the call, keep it in a local variable, and store it only after a success."
+)
 
 // remarkOnSecondAttempt names the mistake and its remedy. It is "" if the run shows neither.
 func remarkOnSecondAttempt(f findings.Finding) string {
 	switch {
 	case releasesSecondCall(f) && f.Race == races.WaitAgain.Name:
 		return i18n.Text("A's first Lock timed out and released its attempt, but the release arrived late and deleted the key " +
-			"of A's second Lock. Once a release has been sent for an owner token, or may still be sent, never acquire with that " +
-			"token again. Release only the abandoned attempt's token, and give the next call a new one.")
+			"of A's second Lock. " + neverAfterRelease + tokenRule + " An abandoned wait may release only its own token.")
 	case releasesSecondCall(f):
 		return i18n.Text("A's first TryLock failed and released its attempt, but the release arrived late and deleted the key " +
-			"of A's second TryLock. Once a release has been sent for an owner token, or may still be sent, " +
-			"never acquire with that token again. " +
-			"After an error, either keep the token and send no release, or release it and give the next call a new one.")
+			"of A's second TryLock. " + neverAfterRelease + tokenRule)
 	case keepsLeaseOfFailedCall(f):
 		return i18n.Text("The retry succeeded with the key of the failed call, but the key kept its old expiry time. " +
-			"A retry that recognizes its own key must also restart the lease, which SET NX GET doesn't do.")
+			"Don't reuse a failed attempt's owner token. " + tokenRule)
 	}
 	return ""
 }

@@ -9,6 +9,7 @@ import (
 	"redislocklab/simulations/internal/check/sequences"
 	"redislocklab/simulations/internal/judge/findings"
 	"redislocklab/simulations/internal/model/cause"
+	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/support/i18n"
 )
@@ -77,14 +78,20 @@ func (s *session) replayStep() step {
 
 // boundsOfReplay returns the bounds within which the judge, or make explore, may have found a schedule.
 func (s *session) boundsOfReplay() (all []explorer.Bounds) {
-	variants := []explorer.Bounds{s.Bounds}
+	requested := s.Bounds
+	requested.OrphanExcuse = s.orphanExcuse(s.subject)
+	variants := []explorer.Bounds{requested}
 	if s.traits.Renews != nil { // see firstBounds
-		variants = append(variants, s.Bounds)
+		variants = append(variants, requested)
 		variants[0].UnlockOnce = true
 	}
 	if s.Bounds.Check != nil { // a delay would hide a worse violation: see nextBounds
 		for _, bounds := range variants {
 			bounds.ExcuseDelays = bounds.Check
+			all = append(all, bounds)
+		}
+		for _, bounds := range variants { // so would a lost reply, if the schedule was found without PROMISES
+			bounds.OrphanExcuse = oracle.AfterLostReply
 			all = append(all, bounds)
 		}
 	}

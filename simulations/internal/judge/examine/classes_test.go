@@ -73,8 +73,7 @@ var classes = []struct {
 	{"waits; succeeds at the limit", "wait-limit", oracle.Exclusion, conclusion.TwoHolders, "4", true},
 	{"waits; never tries again", "no-wake-up", oracle.BoundedWait, conclusion.Blocked, "4", false},
 	{"waits; ten tries", "no-wake-up", oracle.BoundedWait, conclusion.GivesUp, "4", false},
-	{"waits", "lost-reply", oracle.NoOrphan, conclusion.Delay, "4", false},
-	{"waits; loads its script", "lost-reply", oracle.NoOrphan, conclusion.Delay, "4", false},
+	{"waits; polls fast; leaves a late key", "wait-budget", oracle.NoOrphan, conclusion.Delay, "4", false},
 }
 
 // meanings has some words of the advice for each consequence.
@@ -84,7 +83,7 @@ var meanings = map[conclusion.Consequence]string{
 }
 
 // quickClasses has one lock for each consequence.
-var quickClasses = []string{"plain delete", "hangs in a second use", "truncates", "waits"}
+var quickClasses = []string{"plain delete", "hangs in a second use", "truncates", "waits; polls fast; leaves a late key"}
 
 func TestClassesOfBugs(t *testing.T) {
 	for _, class := range classes {

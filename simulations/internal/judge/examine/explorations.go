@@ -57,7 +57,7 @@ func (s *session) firstBounds() explorer.Bounds {
 	if bounds.Check == nil {
 		bounds.Check = oracle.Promises(s.subject)
 	}
-	bounds.ExceptLostReplies = oracle.ExceptLostReplies(s.subject)
+	bounds.OrphanExcuse = s.orphanExcuse(s.subject)
 	bounds.UnlockOnce = s.traits.Renews != nil
 	bounds.MaxStates = cmp.Or(bounds.MaxStates, maxStates)
 	bounds.MaxCommands = (bounds.MaxCommands*2 + 2) / 3

@@ -28,6 +28,9 @@ func (l flawedWaiter) Lock(ctx context.Context, ttl time.Duration) error {
 			attempt = context.WithoutCancel(ctx)
 		}
 		if acquired, err := l.acquire(attempt, ttl, renews); acquired || err != nil {
+			if l.has("leaves a late key") && ctx.Err() != nil {
+				return ctx.Err()
+			}
 			if l.has("forgets the token after a wait") {
 				l.mu.Lock()
 				defer l.mu.Unlock()

@@ -30,6 +30,7 @@ func (s *session) playGame() game.End {
 		childreport.End(childreport.Ending{Kind: childreport.Refused, Reason: s.whyNoSchedules()})
 	}
 	commands.CallWith(cmp.Or(os.Getenv(commands.CallerVariable), "make"))
+	s.Bounds.OrphanExcuse = s.orphanExcuse(s.subject)
 	g := game.Game{
 		T: s.t, Levels: []locks.Subject{s.subject}, Bounds: s.Bounds,
 		In: os.Stdin, Out: out, Terminal: s.Play == "terminal",

@@ -11,6 +11,7 @@ import (
 	"redislocklab/simulations/internal/check/explorer"
 	"redislocklab/simulations/internal/check/races"
 	"redislocklab/simulations/internal/model/cause"
+	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/locks"
 )
@@ -68,6 +69,6 @@ func TestDeferredCallsOfACrashedProcessDoNotCount(t *testing.T) {
 		l.state = false
 		return err
 	})
-	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, ExceptLostReplies: true}
+	bounds := explorer.Bounds{Actors: 2, Expiries: noExpiry, Faults: 1, OrphanExcuse: oracle.AfterFailedTryLock}
 	explorer.Explore(t, subject, bounds).Require(t, verdict.Holds, "")
 }

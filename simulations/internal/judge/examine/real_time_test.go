@@ -44,7 +44,7 @@ func TestSequencesInRealTime(t *testing.T) {
 			t.Skip(found.Reason)
 		}
 		promises := []oracle.Invariant{oracle.OwnerOnly, oracle.NoOrphan, oracle.Told}
-		return found, conclusion.Conclusion{Judged: findings.Judged{Promises: promises, ExceptLostReplies: true}, ServerRaces: []findings.Finding{found}}
+		return found, conclusion.Conclusion{Judged: findings.Judged{Promises: promises, OrphanExcuse: oracle.AfterFailedTryLock}, ServerRaces: []findings.Finding{found}}
 	}
 	var all sync.WaitGroup
 	defer all.Wait()

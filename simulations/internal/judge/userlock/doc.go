@@ -58,6 +58,10 @@
 // nothing is left behind. A lock is not judged if a check that could have found a violation did not run, or if its fault
 // was never injected.
 //
+// After a lost reply, the lock's key may stay until its TTL, even if the client has resent the command. The race lost-reply
+// then gets an asterisk. With PROMISES=no-orphan, a lock that has Lock must recover at once. A wait that leaves its key without
+// a lost reply is always BROKEN, and so is a watchdog that keeps such a lock's key after one.
+//
 // A violation has one of these consequences, the worst first:
 //
 //	two holders  In the run, two processes hold the lock, or believe that, at the same time.
@@ -137,8 +141,10 @@
 //   - The judge can miss a Lock that counts its lease from the reply only after a wait.
 //   - The judge asks a program about a loss only 50 times per lease. A watchdog that counts from the send but leaves no margin
 //     can therefore be BROKEN, because the judge learns of the loss too late.
-//   - After a lost reply, a waiter has only half a second to recognize its own key. A lock that polls less often breaks
-//     bounded-wait anyway, but the judge also calls it "locked out by its own key", although its next attempt would succeed.
+//   - With PROMISES=no-orphan, a waiter has only half a second to recover from a lost reply. A lock that polls less often is
+//     called "locked out by its own key", even if its next attempt would succeed.
+//   - If a holder's second attempt fails with a fault, the sequences assume that it no longer relies on the lock. So they miss
+//     a failed re-entry that releases the key or stops the watchdog.
 //   - A late renewal never gets its reply in the simulation, so the judge can miss an old watchdog that reacts to that
 //     reply by stopping a later acquisition's. A watchdog may only stop itself.
 //   - With LOCK=, jitter from crypto/rand may keep a lock from being judged, so use math/rand.
@@ -166,8 +172,8 @@
 //   - The result mentions a script that is never sent after NOSCRIPT only if an ordinary acquisition, renewal or release runs it.
 //   - The judge doesn't notice if a reentrant call with a shorter TTL shortens the outer lease. It pauses a re-entry only in
 //     TryLock, not in Lock or in an inner Unlock.
-//   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog. If the client resends an
-//     acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
+//   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog, but no Lock. If the client
+//     resends an acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
 //   - With LOCK=, the sequences can miss an owner token that is reused after Unlock: if the lock has a watchdog and go-redis's
 //     retries are off, if Unlock releases in the background, or if a failed Unlock must be repeated first. The last also
 //     applies to a program that is simulated. To test these locks, run make replay with RACE=late-unlock.

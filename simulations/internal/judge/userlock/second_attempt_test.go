@@ -28,7 +28,7 @@ func TestFollowingTheAdviceAboutAnAbandonedAttempt(t *testing.T) {
 	shown := c.Violations[0]
 	require.Equal(t, races.WaitAgain.Name, shown.Race, shown.Story)
 	require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(shown))
-	require.Contains(t, conclusion.Remark(shown), "give the next call a new one")
+	require.Contains(t, conclusion.Remark(shown), "keep it in a local variable")
 	require.Contains(t, adviceOf(c), optionalPartOfLesson4)
 
 	source, err := os.ReadFile("testdata/locks/abandoned_attempt/lock.go")
@@ -70,18 +70,18 @@ func retriesWith(script string) []string {
 func TestFollowingTheAdviceAboutARetry(t *testing.T) {
 	testlevel.Long(t)
 	t.Parallel()
-	const restartTheLease = "must also restart the lease"
+	const newToken = "Don't reuse a failed attempt's owner token"
 	c := conclude(t, timerLock(t, slices.Concat(correctTimer, keepsOldLease)...))
 	require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
-	require.Contains(t, conclusion.Remark(c.Violations[0]), restartTheLease, c.Violations[0].Story)
+	require.Contains(t, conclusion.Remark(c.Violations[0]), newToken, c.Violations[0].Story)
 	require.Contains(t, adviceOf(c), optionalPartOfLesson4)
 
-	c = conclude(t, timerLock(t, slices.Concat(correctTimer, restartsLease)...))
+	c = conclude(t, timerLock(t, correctTimer...)) // it creates its token in the call
 	require.Equal(t, verdict.Holds, c.Verdict, "%s%v", c.Reason, c.Broken)
 
 	c = conclude(t, timerLock(t, slices.Concat(keepsTrying, restartsLease)...)) // its timer is late
 	require.Equal(t, verdict.Broken, c.Verdict, c.Reason)
 	for _, f := range c.Findings {
-		require.NotContains(t, conclusion.Remark(f), restartTheLease, f.Story)
+		require.NotContains(t, conclusion.Remark(f), newToken, f.Story)
 	}
 }

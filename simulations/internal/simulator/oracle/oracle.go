@@ -1,7 +1,7 @@
 // Package oracle decides who owns the lock, from what Redis holds, and which promises are broken. Begin with oracle.go; then
 // calls.go (what the locks report), server.go (what Redis holds), owner.go (who owns the lock, and who must in a race),
-// admission.go (locks whose key does not show the owner), handoff.go, steps.go (the explorer's checks), record.go, holder.go and
-// promises.go.
+// admission.go (locks whose key does not show the owner), handoff.go, steps.go (the explorer's checks), record.go, holder.go,
+// promises.go and orphan_excuse.go.
 //
 // # Who holds the lock
 //
@@ -43,9 +43,9 @@ type Oracle struct {
 	holders []*Holder
 	trace   trace.Trace
 
-	about              []Invariant // a violation of these ends the run; the first is that of the scenario
-	violations         []Violation
-	ignoresLostReplies bool
+	about        []Invariant // a violation of these ends the run; the first is that of the scenario
+	violations   []Violation
+	orphanExcuse OrphanExcuse
 
 	owner      *Holder       // the process that owns the key on most servers
 	ownedSince time.Duration // and is running
@@ -85,17 +85,6 @@ func New(key string, start time.Time, slack time.Duration, servers []Redis, abou
 // Watch adds a process that uses the lock.
 func (o *Oracle) Watch(h *Holder) { o.holders = append(o.holders, h) }
 
-// IgnoreLostReplies lets a key stay until its TTL if its owner never learned of it, or has lost a reply.
-func (o *Oracle) IgnoreLostReplies() { o.ignoresLostReplies = true }
-
-// mustRelease reports whether h was told that it holds the lock, and has lost no reply.
-func (o *Oracle) mustRelease(h *Holder) bool {
-	had := func(kind trace.Kind) bool {
-		return slices.ContainsFunc(o.trace, func(e trace.Event) bool { return e.Actor == name(h) && e.Kind == kind })
-	}
-	return had(trace.Entered) && !had(trace.ReplyLost)
-}
-
 // ExcuseDelays accepts violations of these promises that only delay a process, by one lease at most.
 func (o *Oracle) ExcuseDelays(promises []Invariant, lease time.Duration) {
 	o.excused = append(o.excused, promises...)
@@ -119,7 +108,7 @@ func IsCrashConflict(run trace.Trace) bool {
 // the event number against, if that is not 0. Only the first violation of each promise counts.
 func (o *Oracle) violate(what Invariant, conflict trace.ConflictKind, h *Holder, against int, text string) {
 	known := slices.ContainsFunc(o.violations, func(v Violation) bool { return v.Invariant == what })
-	excused := slices.Contains(o.excused, what) || what == NoOrphan && o.ignoresLostReplies && !o.mustRelease(h)
+	excused := slices.Contains(o.excused, what) || what == NoOrphan && o.orphanExcuse.Covers(o.trace, name(h))
 	if known || excused && slices.Contains(delays, conflict) {
 		return
 	}

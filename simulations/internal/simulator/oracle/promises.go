@@ -31,7 +31,11 @@ const (
 // CrashHalf is the part of NoOrphan that is about crashes.
 const CrashHalf = "a crash blocks the lock for one TTL at most."
 
-const lostReplyHalf = "A lock that can wait also promises that a lost reply does not lock out the process that sent the command."
+// WithoutLostReplies is the part of NoOrphan that remains with the excuse AfterLostReply.
+const WithoutLostReplies = CrashHalf + " A process must release a lock that it no longer uses."
+
+const lostReplyHalf = "The lab's locks that can wait also promise that a lost reply does not lock out the process that sent " +
+	"the command. For your own lock, that is optional."
 
 // meanings describe the promises that a lock can choose to make, in the order of the stages.
 var meanings = []struct {
@@ -40,7 +44,7 @@ var meanings = []struct {
 }{
 	{OwnerOnly, i18n.Mark("no command deletes or changes a key that another process set.")},
 	{Exclusion, i18n.Mark("two processes are never in the critical section at the same time, unless one is paused or was told that its lock is lost.")},
-	{NoOrphan, i18n.Mark(CrashHalf + " A process must release a lock that it no longer uses. " + lostReplyHalf)},
+	{NoOrphan, i18n.Mark(WithoutLostReplies + " " + lostReplyHalf)},
 	{BoundedWait, i18n.Mark("no wait outlasts its timeout, and a waiter gets a free lock in less than half a second.")},
 	{Told, i18n.Mark("unless it is paused, a holder learns that it lost the lock before another process can acquire it.")},
 	{Honest, i18n.Mark("no process is refused, or told that it does not hold the lock, because of its own earlier command.")},
@@ -94,13 +98,6 @@ func leavesLockBehind(run trace.Trace) bool {
 		}
 		return false
 	})
-}
-
-// ExceptLostReplies reports whether a lock may leave its key until the TTL after a lost reply or a failed TryLock,
-// because it cannot wait.
-func ExceptLostReplies(subject locks.Subject) bool {
-	_, waits := subject.Sample().(locks.Waiter)
-	return !waits
 }
 
 // Names returns the names of promises, which are the same in every language.

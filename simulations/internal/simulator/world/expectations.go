@@ -89,5 +89,8 @@ func (w *World) MustBecomeFree() {
 // Check lets a violation of another promise end the run, too.
 func (w *World) Check(promise oracle.Invariant) { w.oracle.Require(promise) }
 
+// ExcuseOrphans lets a key stay until its TTL if the excuse covers it.
+func (w *World) ExcuseOrphans(excuse oracle.OrphanExcuse) { w.oracle.ExcuseOrphans(excuse) }
+
 // ExcuseWakeUp allows the waiter to miss a wake-up, and to notice a free lock only one lease later.
 func (w *World) ExcuseWakeUp(a *Actor) { w.oracle.WakeUpLost(&a.holder) }

@@ -54,9 +54,6 @@ func (s *Steps) Sleep(then time.Duration) {
 // was local to its process and the keys.
 func (s *Steps) Interactions() int { return s.runtime.Interactions() }
 
-// IgnoreLostReplies lets a key stay until its TTL after a lost reply or a failed TryLock.
-func (s *Steps) IgnoreLostReplies() { s.oracle.IgnoreLostReplies() }
-
 // ExcuseDelays accepts delays of up to one lease for these promises.
 func (s *Steps) ExcuseDelays(promises []oracle.Invariant) {
 	s.oracle.ExcuseDelays(promises, s.clock.Scaled(TTL))
