@@ -126,7 +126,7 @@ func (g *Game) help(s state) string {
 		if promise == oracle.NoOrphan && oracle.ExcuseOf(g.Levels[s.level]) != oracle.NoExcuse {
 			meaning = i18n.Lookup(oracle.CrashHalf)
 		} else if promise == oracle.NoOrphan && bounds.OrphanExcuse != oracle.NoExcuse {
-			meaning = i18n.Text(oracle.WithoutLostReplies)
+			meaning = oracle.WithoutLostReplies()
 		}
 		text += wrap("- " + string(promise) + i18n.TextIn("label", ": ") + meaning)
 	}

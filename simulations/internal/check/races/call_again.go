@@ -53,7 +53,8 @@ var TryAgain = Race{
 	}),
 }
 
-// cleanupDelay is long enough for a second call to overtake a request, even on a busy machine.
+// cleanupDelay is long enough for a second call to overtake a request, even on a busy machine. The delay ends
+// early once that call has succeeded, because a cleanup with a timeout would otherwise give up before it does any harm.
 const cleanupDelay = ttl / 10
 
 // slowDownCleanup delays the requests that the process sends between the fault and its second call.

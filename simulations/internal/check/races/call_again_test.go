@@ -1,6 +1,7 @@
 package races_test
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"testing"
@@ -21,7 +22,9 @@ import (
 // impatient is a lock that abandons a slow or failed attempt and releases it later. Its script recognizes its own key.
 type impatient struct {
 	design      string
-	renewsToken bool // after it has abandoned an attempt
+	renewsToken bool          // after it has abandoned an attempt
+	timeout     time.Duration // of its cleanup; 0: none
+	looksFirst  bool          // its cleanup reads the key before it releases it
 	client      redis.UniversalClient
 	key, token  string
 	held        context.Context
@@ -42,7 +45,15 @@ func (l *impatient) acquire(ctx context.Context, token string, ttl time.Duration
 
 func (l *impatient) release(ctx context.Context, token string) error {
 	const script = "if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0"
-	return l.client.Eval(context.WithoutCancel(ctx), script, []string{l.key}, token).Err()
+	return l.client.Eval(ctx, script, []string{l.key}, token).Err()
+}
+
+func (l *impatient) cleanUp(token string) {
+	ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(l.timeout, time.Hour))
+	defer cancel()
+	if !l.looksFirst || l.client.Get(ctx, l.key).Val() == token {
+		_ = l.release(ctx, token)
+	}
 }
 
 func (l *impatient) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
@@ -89,7 +100,7 @@ func (l *impatient) abandon(ctx context.Context, reply chan bool) {
 	if l.renewsToken {
 		l.token = rand.Text()
 	}
-	release := func() { _ = l.release(ctx, token) }
+	release := func() { l.cleanUp(token) }
 	afterReply := func(cleanUp func()) {
 		go func() {
 			<-reply
@@ -129,8 +140,10 @@ func (l *impatient) abandon(ctx context.Context, reply chan bool) {
 	}
 }
 
-func (l *impatient) Context() context.Context         { return l.held }
-func (l *impatient) Unlock(ctx context.Context) error { return l.release(ctx, l.token) }
+func (l *impatient) Context() context.Context { return l.held }
+func (l *impatient) Unlock(ctx context.Context) error {
+	return l.release(context.WithoutCancel(ctx), l.token)
+}
 
 // Each wrong design has a twin that differs only in the new token.
 func TestLateReleaseMustSpareTheSecondCall(t *testing.T) {
@@ -149,7 +162,7 @@ func TestLateReleaseMustSpareTheSecondCall(t *testing.T) {
 
 func TestTimelineShowsTheSlowRelease(t *testing.T) {
 	for _, race := range []races.Race{races.WaitAgain, races.TryAgain} {
-		for _, design := range []string{"releases at once", "releases after the reply", "waits for its last reply"} {
+		for _, design := range []string{"releases at once", "waits for its last reply"} {
 			report := playAgain(t, race, impatientWith(design, false), verdict.Broken)
 			require.Regexp(t, `(?s:release script -> delayed.*)late request arrives.*\n.*release script -> 1`, report.String())
 		}

@@ -2,7 +2,6 @@ package races
 
 import (
 	"slices"
-	"time"
 
 	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
@@ -13,7 +12,7 @@ import (
 // FixedSequences returns the sequences of calls that a program runs in real time, where trying all would take hours. They
 // are not in All, because package sequences covers them in the simulation.
 func FixedSequences() []Race {
-	return []Race{FailedTry, failedUnlock, tryAfterLoss, useAfterLoss, twoTTLs, LateUnlock}
+	return []Race{FailedTry, failedUnlock, tryAfterLoss, useAfterLoss, twoTTLs}
 }
 
 // FailedTry checks that an attempt that cannot reach Redis does not count as an acquisition.
@@ -114,50 +113,6 @@ var twoTTLs = Race{
 		a.Kill()
 		r.MustExpire(a)
 	}),
-}
-
-// LateUnlock checks that a release that arrives late doesn't free the next acquisition of the same lock object.
-var LateUnlock = Race{
-	Scenario: world.Scenario{
-		Name:  "late-unlock",
-		What:  i18n.Mark("a release arrives after the next acquisition"),
-		About: oracle.Exclusion,
-	},
-	Sequence:  true,
-	EarlyLoss: true, // a lock may report a loss because its release has failed
-	StoryFor: story(func(r run) {
-		a := r.A
-		r.acquire(a)
-		r.FailFast()
-		stop := a.HoldBackRequestSomewhere()
-		a.Unlock()
-		r.awaitRetries(a)
-		r.Advance(ttl / 10) // Unlock may release in the background
-		stop()
-		if !r.Trace().Has(trace.Delayed) {
-			r.Skip(i18n.Text("Unlock sends no request that can arrive late"))
-		}
-		if r.Owner() != "" {
-			r.LetLeaseEnd()
-		}
-		if !r.call(a, ttl).Has(trace.Entered) { // the lock may insist that Unlock is repeated first
-			r.unlock(a)
-			r.call(a, ttl)
-		}
-		r.DeliverLateRequests()
-		r.challenge(a, r.B)
-	}),
-}
-
-// awaitRetries lets a call return although its commands fail, or skips the race if it does not. The timeout is not scaled
-// with the lease, because a lock's pauses between retries are not either.
-func (r run) awaitRetries(a *world.Actor) {
-	const timeout = 10 * time.Second
-	for began := time.Now(); a.InCall() && r.Broken() == nil; r.Advance(ttl / 100) {
-		if time.Since(began) > timeout {
-			r.Skip(i18n.Sprintf("the lock is still retrying after %s without a reply", timeout))
-		}
-	}
 }
 
 // loseLease cuts the holder off until its lease has ended, and gives its watchdog time to notice that.

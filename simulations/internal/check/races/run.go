@@ -143,6 +143,17 @@ func (r run) finish(a *world.Actor) {
 	}
 }
 
+// awaitRetries lets a call return although its commands fail, or skips the race if it does not. The timeout is not scaled
+// with the lease, because a lock's pauses between retries are not either.
+func (r run) awaitRetries(a *world.Actor) {
+	const timeout = 10 * time.Second
+	for began := time.Now(); a.InCall() && r.Broken() == nil; r.Advance(ttl / 100) {
+		if time.Since(began) > timeout {
+			r.Skip(i18n.Sprintf("the lock is still retrying after %s without a reply", timeout))
+		}
+	}
+}
+
 // work lets the holder work for so many leases, or until it is told of a loss. If its lock neither renews the lease nor
 // reports a loss, it works for half a lease. The rival tries once in each lease, and whenever the lock is free.
 func (r run) work(holder, rival *world.Actor, lease time.Duration, leases int) {

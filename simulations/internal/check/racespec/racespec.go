@@ -57,7 +57,7 @@ type Race struct {
 	RealTTL    time.Duration // see Lease; 0: a tenth of the TTL
 	Watchdog   bool          // only for locks that renew their lease
 	EarlyLoss  bool          // the lock may report a loss while it still owns the key
-	Sequence   bool          // one of races.FixedSequences
+	Sequence   bool          // a sequence of calls that every lock must pass, such as races.FixedSequences
 	OneProcess bool          // its lock objects are in one process, and share the variables of the lock's package
 
 	// An extra race sets one of these fields instead of Story.

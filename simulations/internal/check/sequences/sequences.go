@@ -59,9 +59,10 @@
 // the outer lease short.
 //
 // Only one call overtakes a late request. So a lock that uses its owner token again can pass if that call cannot acquire
-// it: because a watchdog has kept the old key, or because the lock demands another Unlock first. A transaction is never
-// late, only lost. The timeline shows a late release with the client's read timeout, but the lock does not see that
-// time pass, so an owner token that is made from the time can repeat. The text of the violation says so.
+// it: because a watchdog has kept the old key, or because the lock demands another Unlock first. The judge's race
+// late-unlock covers those. A transaction is never late, only lost. The timeline shows a late release with the client's read
+// timeout, but the lock does not see that time pass, so an owner token that is made from the time can repeat. The text of
+// the violation says so.
 //
 // The year moves a lock's own clock only for a Go lock that has fencing tokens and runs nothing while it is idle. Otherwise, only
 // Redis's clock jumps, so a fencing token that looks like a timestamp may repeat. A repeating timer gets a day at most.

@@ -67,6 +67,17 @@ func TestReplayCommandOfAGameWithThreePromises(t *testing.T) {
 	require.Contains(t, won, "make replay STAGE=3 SCHEDULE=At PROMISES=exclusion,told,owner-only\n")
 }
 
+func TestLostReplyWinsOnAUsersLockOnlyOnRequest(t *testing.T) {
+	testlevel.Long(t)
+	const lock, moves = "simulations/internal/judge/userlock/testdata/locks/polling", "?\narat\n"
+	lab := newLab(t)
+	lab.In = strings.NewReader(moves)
+	require.NotContains(t, oneLine(lab.run(exitStatus(game.Left), "play", "LOCK="+lock)), "does not lock out")
+
+	lab.In = strings.NewReader(moves)
+	require.Contains(t, lab.run(nil, "play", "LOCK="+lock, "PROMISES=no-orphan"), "A is locked out by its own key")
+}
+
 func TestPlayLockInAFolder(t *testing.T) {
 	testlevel.Long(t)
 	won := newLab(t).run(nil, "play-lock", "stage2_owner_token", "AAAtBA")

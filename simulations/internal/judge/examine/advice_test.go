@@ -139,7 +139,8 @@ func TestLateReleaseHasItsOwnGuidance(t *testing.T) {
 	require.Equal(t, conclusion.TwoHolders, conclusion.ConsequenceOf(late))
 	require.Empty(t, c.Solution(late))
 	text := strings.Join(c.GuidanceInMarkdown(), " ")
-	require.Regexp(t, "delayed in the network.*same lock object.*new owner token.*only after.*new object", text)
+	require.Regexp(t, "delayed in the network.*same lock object", text)
+	require.Equal(t, 1, strings.Count(conclusion.Remark(late)+text, "new owner token"), "the remedy appears once")
 	require.NotRegexp(t, "Do not use|make stage|other violations", text)
 
 	c.Violations = append(c.Violations, resultOf(t, "waits", "lost-reply", ""))

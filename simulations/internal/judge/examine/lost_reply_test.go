@@ -45,7 +45,7 @@ func TestLostReplyCountsOnlyOnRequest(t *testing.T) {
 }
 
 func TestScheduleWithALostReplyBreaksOnlyOnRequest(t *testing.T) {
-	schedule := exploreAlone(sessionFor(t, "waits", oracle.NoOrphan)).Schedule
+	const schedule = "ArAtAt" // A loses the reply to its SET, and then polls
 	require.Equal(t, verdict.Broken, resultOf(t, "waits", "", schedule, oracle.NoOrphan).Verdict)
 	require.Equal(t, verdict.Stopped, resultOf(t, "waits", "", schedule).Verdict)
 }

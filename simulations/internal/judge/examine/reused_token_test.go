@@ -32,8 +32,8 @@ func TestProgramThatReusesItsToken(t *testing.T) {
 		{try, "OFFERS=lost", examine.KeepsAbandonedToken, "A's first TryLock failed", lesson4},
 		{try, "OFFERS=lost", examine.DropsAbandonedToken, "", ""},
 
-		{unlock, "", examine.KeepsFirstToken, "not in the constructor", "Generate a new owner token"},
-		{unlock, "OFFERS=lost", examine.KeepsFirstToken, "not in the constructor", "Generate a new owner token"},
+		{unlock, "", examine.KeepsFirstToken, "create it in the constructor", "This failure is rare"},
+		{unlock, "OFFERS=lost", examine.KeepsFirstToken, "create it in the constructor", "This failure is rare"},
 		{unlock, "OFFERS=lost", "", "", ""},
 	} {
 		t.Run(test.race+" "+test.settings+" "+test.bug, func(t *testing.T) {
@@ -70,6 +70,26 @@ func TestReplayOfAFixedSequenceThatTheEmbeddedRedisCannotRun(t *testing.T) {
 			c := concludeLock(t, lock)
 			require.Contains(t, c.RealTime, "the script header", c.Reason)
 			c.Last().Run.Require(t, want, oracle.Exclusion)
+		})
+	}
+}
+
+// A replay must show the run of the judgement, so both choose the same clock.
+func TestLateUnlockRunsInRealTimeOnlyIfItMust(t *testing.T) {
+	testlevel.Long(t)
+	realredis.Start(t) // skips the test if it is not installed
+	for words, realTime := range map[string]bool{"blpop": false, "trusts its timer": true} {
+		t.Run(words, func(t *testing.T) {
+			lock := programWith(t, examine.LimitedPrefix+words)
+			lock.Length, lock.Bounds.Faults = 1, 0
+			judged, _ := concludeLock(t, lock).Race(races.LateUnlock.Name)
+			require.True(t, judged.HasVerdict(), judged.Reason)
+			require.Equal(t, realTime, judged.OnServer)
+
+			lock.Race = races.LateUnlock.Name
+			replayed := concludeLock(t, lock).Last()
+			require.Equal(t, realTime, replayed.OnServer)
+			require.Equal(t, judged.Verdict, replayed.Verdict)
 		})
 	}
 }

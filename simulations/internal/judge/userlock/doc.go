@@ -27,9 +27,9 @@
 // Once a release has been sent for an owner token, or may still be sent, the lock must never acquire with that token again. In
 // the race wait-again, Lock times out after Redis has granted the lock, but before the reply arrives. In try-again, a reply
 // to TryLock is lost. The caller then repeats the call on the same object. That call may fail, but if it succeeds, the first
-// call's release must not let another process in. The races delay that release by 1 s, so the repeated call can overtake it,
-// even if Lock has waited for its last reply. A late release by Unlock is part of the sequences, or of the race late-unlock in
-// real time.
+// call's release must not let another process in. The races delay that release until the repeated call has succeeded, for 1 s
+// at most, even if Lock has waited for its last reply. In late-unlock, which every lock runs, a write of Unlock arrives only
+// after the same object has acquired the lock again.
 //
 // If the holder's second TryLock succeeds and sends a command, the race reentry-pause pauses such a call before each of its
 // commands until another process has the lock. Any other lock skips that race, and its result doesn't list it as not run.
@@ -174,12 +174,11 @@
 //     TryLock, not in Lock or in an inner Unlock.
 //   - The judge can miss a bug in a reentrant lock that counts its acquisitions and has a watchdog, but no Lock. If the client
 //     resends an acquisition, Unlock leaves a count of one, and the watchdog renews that key for as long as the process lives.
-//   - With LOCK=, the sequences can miss an owner token that is reused after Unlock: if the lock has a watchdog and go-redis's
-//     retries are off, if Unlock releases in the background, or if a failed Unlock must be repeated first. The last also
-//     applies to a program that is simulated. To test these locks, run make replay with RACE=late-unlock.
 //   - The races wait-again and try-again miss a release that arrives more than three seconds after the second call has
 //     returned. They also pass a lock that keeps its token after waiting for its release, although that release can time out
 //     and still arrive. No race forks a process, and none holds back a transaction.
+//   - These two races also miss a cleanup that times out before it sends its release, because an earlier command such as GET was
+//     delayed. That can happen with a timeout of about 250 ms or less, or of up to 1 s if the second call is itself slow.
 //   - The judge does not notice a queue in the lock's key if a waiter sends a thousand commands before it joins.
 //   - The embedded Redis removes a key whose PXAT is the current millisecond, whereas Redis keeps it until that millisecond
 //     is over. A lock that relies on less than a millisecond of its lease may get a false alarm.

@@ -60,20 +60,23 @@ func (r *roundTrip) awaitDelayedReply() {
 	r.await(p.rt.Now()+p.network.replyDelay, trace.ReplyArrived)
 }
 
-// DelayRequests delays each request by d if the condition holds when it is sent. Its client keeps waiting for the reply, and
-// requests on other connections can overtake it.
-func (p *Process) DelayRequests(d time.Duration, condition func() bool) {
-	p.network.requestDelay, p.network.delaysRequest = p.rt.Clock.Scaled(d), condition
+// DelayRequests delays each request if the condition holds when it is sent. The delay ends after d, or soon after overtaken
+// reports true. The client keeps waiting for the reply, and requests on other connections can overtake it.
+func (p *Process) DelayRequests(d time.Duration, condition, overtaken func() bool) {
+	p.network.requestDelay, p.network.delaysRequest, p.network.overtaken = p.rt.Clock.Scaled(d), condition, overtaken
 }
 
 // awaitDelayedRequest returns at once, unless DelayRequests has chosen this request.
 func (r *roundTrip) awaitDelayedRequest() {
 	p := r.process
-	if p.network.delaysRequest == nil || !p.network.delaysRequest() {
+	if p.network.delaysRequest == nil || p.network.overtaken() || !p.network.delaysRequest() {
 		return
 	}
 	p.Record(trace.Event{Kind: trace.Delayed, Command: r.traceCommand(), Node: r.server.name, Callers: &r.callers})
-	r.token.sleepInFlight(p.network.requestDelay)
+	const checks = 8
+	for i := 0; i < checks && !p.network.overtaken(); i++ {
+		r.token.sleepInFlight(p.network.requestDelay / checks)
+	}
 	p.Record(trace.Event{Kind: trace.ArrivedLate, Node: r.server.name})
 }
 

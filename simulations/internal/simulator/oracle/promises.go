@@ -31,8 +31,7 @@ const (
 // CrashHalf is the part of NoOrphan that is about crashes.
 const CrashHalf = "a crash blocks the lock for one TTL at most."
 
-// WithoutLostReplies is the part of NoOrphan that remains with the excuse AfterLostReply.
-const WithoutLostReplies = CrashHalf + " A process must release a lock that it no longer uses."
+const crashAndRelease = CrashHalf + " A process must release a lock that it no longer uses."
 
 const lostReplyHalf = "The lab's locks that can wait also promise that a lost reply does not lock out the process that sent " +
 	"the command. For your own lock, that is optional."
@@ -44,7 +43,7 @@ var meanings = []struct {
 }{
 	{OwnerOnly, i18n.Mark("no command deletes or changes a key that another process set.")},
 	{Exclusion, i18n.Mark("two processes are never in the critical section at the same time, unless one is paused or was told that its lock is lost.")},
-	{NoOrphan, i18n.Mark(WithoutLostReplies + " " + lostReplyHalf)},
+	{NoOrphan, i18n.Mark(crashAndRelease + " " + lostReplyHalf)},
 	{BoundedWait, i18n.Mark("no wait outlasts its timeout, and a waiter gets a free lock in less than half a second.")},
 	{Told, i18n.Mark("unless it is paused, a holder learns that it lost the lock before another process can acquire it.")},
 	{Honest, i18n.Mark("no process is refused, or told that it does not hold the lock, because of its own earlier command.")},
@@ -86,6 +85,9 @@ func (i Invariant) MeaningIn(run trace.Trace) string {
 	}
 	return i18n.Text(CrashHalf)
 }
+
+// WithoutLostReplies is the meaning of NoOrphan for a lock with the excuse AfterLostReply.
+func WithoutLostReplies() string { return i18n.Text(crashAndRelease) }
 
 // leavesLockBehind reports whether a key or its renewals outlast the use of the lock, and no crash explains that.
 func leavesLockBehind(run trace.Trace) bool {
