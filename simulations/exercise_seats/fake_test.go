@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"sync"
+	"sync/atomic"
 
 	"redislocklab/simulations/locktest"
 )
@@ -29,6 +31,9 @@ func newDatabase(rows map[string]int) *database {
 type transaction struct {
 	db   *database
 	rows map[string]int
+
+	mu      sync.Mutex // A waiter can get its row during the crash.
+	crashed bool
 }
 
 // transact calls work and commits, or rolls back if work returns an error or
@@ -38,9 +43,12 @@ func (db *database) transact(
 	ctx context.Context, work func(*transaction) error,
 ) error {
 	tx := &transaction{db: db, rows: map[string]int{}}
-	committing := false
+	var committing atomic.Bool // A sleeping goroutine outlives the crash.
 	locktest.OnCrash(ctx, func() {
-		if !committing {
+		tx.mu.Lock()
+		defer tx.mu.Unlock()
+		if !committing.Load() {
+			tx.crashed = true
 			tx.end()
 		}
 	})
@@ -49,7 +57,7 @@ func (db *database) transact(
 		tx.end()
 		return err
 	}
-	committing = true // Call runs one of its two functions, even in a crash.
+	committing.Store(true) // Call runs one of its functions, even in a crash.
 	return locktest.Call(ctx, "commit", func() error {
 		maps.Copy(db.rows, tx.rows)
 		tx.end()
@@ -128,7 +136,12 @@ func (tx *transaction) lock(ctx context.Context, row string) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+	tx.mu.Lock()
 	tx.rows[row] = 0 // From here on, end unlocks the row.
+	if tx.crashed {
+		tx.end() // A crash doesn't interrupt the wait, so pass the row on.
+	}
+	tx.mu.Unlock()
 	if waits {
 		locktest.Step(ctx, "write "+row) // Shared data needs a new step.
 	}

@@ -5,6 +5,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,9 +41,12 @@ func (s seats) edit(t *testing.T, name, old, new string) seats {
 }
 
 // test runs the tests in a temporary copy, and requires this result of TestTwoBuyers: PASS, FAIL or SKIP.
-// All other tests must pass.
+// All other tests must pass. They run with the race detector if the calling test does.
 func (s seats) test(t *testing.T, want string) string {
 	folder, args := t.TempDir(), []string{"test", "-vet=off", "-v"}
+	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		args = append(args, "-race")
+	}
 	for name, text := range s {
 		args = append(args, filepath.Join(folder, name))
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644))
@@ -63,6 +68,7 @@ func TestSeatsStarterAndFake(t *testing.T) {
 	testlevel.Long(t)
 	files := readSeats(t, "starter", "starter")
 	files["database_test.go"] = readFile(t, "testdata/database_test.go")
+	files["crash_test.go"] = readFile(t, "testdata/crash_test.go")
 	require.Contains(t, files.test(t, "SKIP"), "--- PASS: TestFake")
 }
 
