@@ -45,9 +45,14 @@ func TestLostReplyCountsOnlyOnRequest(t *testing.T) {
 }
 
 func TestScheduleWithALostReplyBreaksOnlyOnRequest(t *testing.T) {
-	const schedule = "ArAtAt" // A loses the reply to its SET, and then polls
-	require.Equal(t, verdict.Broken, resultOf(t, "waits", "", schedule, oracle.NoOrphan).Verdict)
-	require.Equal(t, verdict.Stopped, resultOf(t, "waits", "", schedule).Verdict)
+	schedule := exploreAlone(sessionFor(t, "waits", oracle.NoOrphan)).Schedule
+	replay := func(promises ...oracle.Invariant) verdict.Verdict {
+		s := sessionFor(t, "waits", promises...)
+		s.Schedule, s.Bounds.Actors, s.Bounds.Expiries, s.Bounds.Faults = schedule, 1, 1, 1
+		return concludeWithoutRules(s).Last().Verdict
+	}
+	require.Equal(t, verdict.Broken, replay(oracle.NoOrphan))
+	require.Equal(t, verdict.Stopped, replay())
 }
 
 func TestExerciseMustRecoverFromALostReply(t *testing.T) {

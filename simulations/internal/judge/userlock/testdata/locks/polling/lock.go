@@ -1,5 +1,5 @@
-// Package lock sends SET NX PX until it succeeds, with a growing delay. It is wrong: each attempt has a new
-// token, so after a lost reply, the process cannot release its own key.
+// Package lock sends SET NX PX until it succeeds, with a growing delay. Each attempt has a new token, so after a
+// lost reply, the process is locked out by its own key.
 package lock
 
 import (
