@@ -69,13 +69,13 @@ func TestReplayCommandOfAGameWithThreePromises(t *testing.T) {
 
 func TestLostReplyWinsOnAUsersLockOnlyOnRequest(t *testing.T) {
 	testlevel.Long(t)
-	const lock, moves = "simulations/internal/judge/userlock/testdata/locks/polling", "?\narat\n"
+	const lock, moves = "simulations/internal/judge/userlock/testdata/locks/polling", "?\naaabrbbbb\n"
 	lab := newLab(t)
 	lab.In = strings.NewReader(moves)
 	require.NotContains(t, oneLine(lab.run(exitStatus(game.Left), "play", "LOCK="+lock)), "does not lock out")
 
 	lab.In = strings.NewReader(moves)
-	require.Contains(t, lab.run(nil, "play", "LOCK="+lock, "PROMISES=no-orphan"), "A is locked out by its own key")
+	require.Contains(t, lab.run(nil, "play", "LOCK="+lock, "PROMISES=no-orphan"), "B is locked out by its own key")
 }
 
 func TestPlayLockInAFolder(t *testing.T) {

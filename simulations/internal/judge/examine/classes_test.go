@@ -140,12 +140,14 @@ func TestCorrectTwins(t *testing.T) {
 	golden.Require(t, "correct-twins", text)
 }
 
-// These locks poll, so a lost reply and a slow network delay them. Nothing else is wrong.
+// These locks poll, and a lost reply delays them. Nothing else is wrong.
 func TestCorrectTwinsThatWait(t *testing.T) {
 	testlevel.Long(t)
-	for _, lock := range []string{"waits", "waits; watchdog", "waits; watchdog after a wait"} {
+	for _, lock := range []string{"waits", "waits; watchdog", "waits; watchdog after a wait", "waits; loads its script"} {
 		c := concludeWithoutRules(sessionFor(t, lock))
-		require.Equal(t, conclusion.Delay, conclusion.ConsequenceOf(c.Violations[0]), lock)
+		require.Equal(t, verdict.Holds, c.Verdict, "%s: %s %v", lock, c.Reason, c.Violations)
+		lost, _ := c.Race("lost-reply")
+		require.True(t, c.ExcusesLostReply(lost), "%s\n%s", lock, lost.Run)
 		for _, f := range c.Races {
 			if race, _ := races.Find(f.Race); race.Further() && f.Verdict != verdict.NotOffered {
 				require.Equal(t, verdict.Holds, f.Verdict, "%s: %s\n%s", lock, f.Race, f.Run)
