@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -42,28 +43,41 @@ func Mask(text string) string {
 // A form is one spelling of REDIS_URL's password, with enough of the address to tell it from an ordinary word.
 type form struct{ plain, masked string }
 
-// variableForms returns the forms of the query first, because inVariable takes an @ there for the end of a password.
+// variableForms returns each password of REDIS_URL in both places of an address, because a lock may rebuild it.
 func variableForms() (forms []form) {
-	add := func(before, secret, after string) {
+	secrets, hosts := parseVariable()
+	for _, secret := range secrets {
 		inJSON, _ := json.Marshal(secret)
-		for _, quoted := range []string{strconv.Quote(secret), string(inJSON), `"` + secret + `"`} {
-			forms = append(forms, form{before + quoted[1:len(quoted)-1] + after, before + mask + after})
-		}
-	}
-	variable := os.Getenv("REDIS_URL")
-	for _, found := range inQuery.FindAllStringSubmatch(variable, -1) {
-		add(found[1], found[2], "")
-		add(strings.Replace(found[1], "&", `\u0026`, 1), found[2], "")
-	}
-	if found := inVariable.FindStringSubmatch(variable); found != nil {
-		add(":", found[1], found[2])
-	}
-	if u, err := url.Parse(variable); err == nil {
-		if decoded, _ := u.User.Password(); decoded != "" {
-			add(":", decoded, "@"+strings.Split(u.Host, ":")[0])
+		for _, quoted := range slices.Compact([]string{strconv.Quote(secret), string(inJSON), `"` + secret + `"`}) {
+			spelling := quoted[1 : len(quoted)-1]
+			for _, before := range []string{"?password=", "&password=", `\u0026password=`} {
+				forms = append(forms, form{before + spelling, before + mask})
+			}
+			for _, host := range hosts {
+				forms = append(forms, form{":" + spelling + host, ":" + mask + host})
+			}
 		}
 	}
 	return forms
+}
+
+// parseVariable returns the passwords of REDIS_URL, as typed and decoded, and its host after an @. The host is ambiguous if
+// the user has not escaped some characters.
+func parseVariable() (secrets, hosts []string) {
+	variable := os.Getenv("REDIS_URL")
+	for _, found := range inQuery.FindAllStringSubmatch(variable, -1) { // first, because inVariable can end inside one
+		decoded, _ := url.QueryUnescape(found[2])
+		secrets = append(secrets, found[2], decoded)
+	}
+	if found := inVariable.FindStringSubmatch(variable); found != nil {
+		secrets, hosts = append(secrets, found[1]), append(hosts, found[2])
+	}
+	if u, err := url.Parse(variable); err == nil {
+		decoded, _ := u.User.Password()
+		secrets, hosts = append(secrets, decoded), append(hosts, "@"+strings.Split(u.Host, ":")[0])
+	}
+	secrets = slices.DeleteFunc(secrets, func(secret string) bool { return secret == "" })
+	return slices.Compact(secrets), slices.Compact(hosts)
 }
 
 // MaskJSON applies Mask to each string of a JSON document. It decodes them first, because JSON escapes some characters.
@@ -107,6 +121,9 @@ func (w *Writer) Write(p []byte) (int, error) {
 
 // endsInWord reports whether text ends in an unfinished word. A form counts as one word, even if it has spaces or isn't ASCII.
 func endsInWord(text string, forms []form) bool {
+	if last := text[len(text)-1]; ' ' < last && last <= '~' {
+		return true
+	}
 	for _, form := range forms {
 		for n := 1; n < len(form.plain); n++ {
 			if strings.HasSuffix(text, form.plain[:n]) {
@@ -114,7 +131,7 @@ func endsInWord(text string, forms []form) bool {
 			}
 		}
 	}
-	return ' ' < text[len(text)-1] && text[len(text)-1] <= '~'
+	return false
 }
 
 // Flush writes the last word.

@@ -3,6 +3,7 @@ package password
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"net/url"
 	"slices"
 	"strings"
@@ -111,6 +112,28 @@ func TestTheQueryOfTheVariableIsMaskedInAnyForm(t *testing.T) {
 			t.Setenv("REDIS_URL", before+secret)
 			requireMaskedInQuotes(t, before+mask, before+secret)
 		}
+	}
+}
+
+func TestThePasswordIsMaskedInTheOtherPlace(t *testing.T) {
+	for _, secret := range append(oddSecrets, "a&b") {
+		for _, variable := range []string{
+			"redis://host:6379?password=" + url.QueryEscape(secret), fmt.Sprintf("redis://%s@host:6379", url.UserPassword("", secret)),
+		} {
+			t.Setenv("REDIS_URL", variable)
+			for _, rebuilt := range []string{"redis://:%s@host:6379/9", "redis://host:6379?password=%s"} {
+				requireMaskedInQuotes(t, fmt.Sprintf(rebuilt, mask), fmt.Sprintf(rebuilt, secret))
+			}
+		}
+	}
+}
+
+// A lock that prints dots makes the Writer hold back its longest word.
+func BenchmarkEndlessWord(b *testing.B) {
+	b.Setenv("REDIS_URL", "redis://:"+strings.Repeat("Ses%2Fame", 4)+"@host")
+	w := Writer{To: io.Discard}
+	for b.Loop() {
+		fmt.Fprint(&w, ".")
 	}
 }
 
