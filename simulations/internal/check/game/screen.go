@@ -104,7 +104,7 @@ func (g *Game) outcome(s state) string {
 // describeReplay says how to repeat the run that has won.
 func (g *Game) describeReplay(s state) string {
 	lock, promises := g.Levels[s.level], g.goals(s.level)[s.goal]
-	if slices.Equal(promises, oracle.Promises(lock)) {
+	if g.Bounds.Check == nil && slices.Equal(promises, oracle.Promises(lock)) { // naming them makes no-orphan stricter
 		promises = nil
 	}
 	return g.DescribeReplay(lock, s.moves, promises)

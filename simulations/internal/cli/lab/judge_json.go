@@ -39,7 +39,7 @@ import (
 //	not_tested       those that say what was not
 //	assumptions      those that say what the simulation assumes
 //	advice           those that give advice, or the next step if the lock is not judged
-//	kept             the promises that the lock keeps
+//	kept             the promises that the lock keeps, apart from what not_tested names
 //	broken           the promises that it breaks, the most serious first
 //	violations       a run for each broken promise
 //	races            the result of each race

@@ -197,7 +197,7 @@ func replayLockCommand(lock userlock.Lock, c conclusion.Conclusion, f findings.F
 			promises = commands.List(f.Checked)
 		}
 	}
-	if f.Sequences { // the sequence may break another promise first
+	if f.Sequences || f.Race != "" { // a sequence may break another promise first, and a race may have an excuse
 		promises = commands.List(lock.Bounds.Check)
 	}
 	actors := ""

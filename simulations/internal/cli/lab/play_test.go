@@ -74,8 +74,10 @@ func TestLostReplyWinsOnAUsersLockOnlyOnRequest(t *testing.T) {
 	lab.In = strings.NewReader(moves)
 	require.NotContains(t, oneLine(lab.run(exitStatus(game.Left), "play", "LOCK="+lock)), "does not lock out")
 
-	lab.In = strings.NewReader(moves)
-	require.Contains(t, lab.run(nil, "play", "LOCK="+lock, "PROMISES=no-orphan"), "B is locked out by its own key")
+	for _, promises := range []string{"PROMISES=no-orphan", "PROMISES=owner-only,no-orphan,bounded-wait"} {
+		lab.In = strings.NewReader(moves)
+		require.Regexp(t, "(?s)B is locked out by its own key.*Again:.*"+promises, lab.run(nil, "play", "LOCK="+lock, promises))
+	}
 }
 
 func TestPlayLockInAFolder(t *testing.T) {

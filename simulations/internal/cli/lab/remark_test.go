@@ -62,13 +62,18 @@ func TestReplayAndPageRepeatTheRemarkOfTheJudge(t *testing.T) {
 	source, err := os.ReadFile("../../judge/userlock/testdata/locks/abandoned_attempt/lock.go")
 	require.NoError(t, err)
 	const release = "return release.Run(context.WithoutCancel(ctx), l.client, []string{l.key}, l.token).Err()"
+	const acquire = "return acquire.Run(ctx, l.client, []string{l.key}, l.token, ttl.Milliseconds()).Bool()"
+	const acceptsReadOnly = `token := rand.Text()
+		acquired, err := acquire.Run(ctx, l.client, []string{l.key}, token, ttl.Milliseconds()).Bool()
+		if acquired || redis.HasErrorPrefix(err, "READONLY") { l.token = token; return true, nil }
+		return false, err`
 	withoutLock := []string{") Lock(", ") wait("}
 	for kind, test := range map[string]struct {
 		edits []string
 		is    func(findings.Finding) bool
 	}{
 		"race":     {nil, func(f findings.Finding) bool { return f.Race != "" }},
-		"sequence": {withoutLock, func(f findings.Finding) bool { return f.Sequences }},
+		"sequence": {append([]string{acquire, acceptsReadOnly}, withoutLock...), func(f findings.Finding) bool { return f.Sequences }},
 		"schedule": {
 			append([]string{release, "defer func() { l.token = \"\" }(); if l.token == \"\" { return nil }; " + release,
 				"return acquire.Run", "if l.token == \"\" { l.token = rand.Text() }; return acquire.Run"}, withoutLock...),
@@ -94,4 +99,12 @@ func TestReplayAndPageRepeatTheRemarkOfTheJudge(t *testing.T) {
 			require.Contains(t, strings.Join(strings.Fields(lab.out.String()), " "), remark)
 		})
 	}
+}
+
+// Without PROMISES, the replay would excuse the lost reply that the judge has rejected.
+func TestReplayOfARaceKeepsThePromises(t *testing.T) {
+	lock, err := parseLock(arguments{lock: "mine", promises: "no-orphan"})
+	require.NoError(t, err)
+	command := replayLockCommand(lock, conclusion.Conclusion{Argument: "mine"}, findings.Finding{Race: "lost-reply"})
+	require.Equal(t, "make replay LOCK=mine RACE=lost-reply PROMISES=no-orphan", command)
 }

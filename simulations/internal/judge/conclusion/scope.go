@@ -116,7 +116,7 @@ func (c Conclusion) notTested() (sentences []string) {
 	}
 	if c.OrphanExcuse == oracle.AfterLostReply && (c.Verdict == verdict.Holds || slices.Contains(c.Kept, oracle.NoOrphan)) {
 		sentences = append(sentences, i18n.Text("Recovery from a lost reply, which is optional. "+
-			"Without it, such a reply can block the lock for one TTL. PROMISES=no-orphan checks it."))
+			"Without it, such a reply can block the lock for one TTL. make judge checks it with PROMISES=no-orphan."))
 	}
 	if c.Selected {
 		sentences = append(sentences, i18n.Sprintf("Promises other than %s. Without PROMISES, the judge checks all that the lock makes.", commands.List(c.Promises)))

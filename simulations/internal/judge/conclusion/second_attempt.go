@@ -14,8 +14,9 @@ import (
 // A lock that keeps its owner token after a failed call can make two mistakes in the next one. The optional part of lesson 4
 // has the same advice.
 const (
-	neverAfterRelease = "Once a release has been sent for an owner token, or may still be sent, never acquire with that token again. "
-	tokenRule         = "Create the token in the call, keep it in a local variable, and store it only after a success."
+	neverAfterRelease = "Once a release has been sent for an owner token, or may still be sent, " +
+		"never acquire with that token again. "
+	tokenRule = "Create the token in the call, keep it in a local variable, and store it only after a success."
 )
 
 // remarkOnSecondAttempt names the mistake and its remedy. It is "" if the run shows neither.

@@ -131,9 +131,11 @@ func TestLockIsJudgedWithItsOwnLease(t *testing.T) {
 // A lost reply delays a lock that polls by one lease, however long that is.
 func TestDelayIsMeasuredInLeases(t *testing.T) {
 	testlevel.Long(t)
-	for _, lease := range []string{"3s", "margin", "twice"} {
+	for _, lease := range []string{"3s", "5m", "margin", "twice"} {
 		c := concludeWithoutRules(sessionFor(t, lease+"; waits"))
-		require.Equal(t, conclusion.Delay, conclusion.ConsequenceOf(c.Violations[0]), "%s\n%s", lease, c.Violations[0].Run)
+		lost, _ := c.Race("lost-reply")
+		require.Equal(t, conclusion.Delay, conclusion.ConsequenceOf(lost), "%s\n%s", lease, lost.Run)
+		require.True(t, c.ExcusesLostReply(lost), lease)
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"redislocklab/simulations/internal/check/races"
 	"redislocklab/simulations/internal/judge/conclusion"
 	"redislocklab/simulations/internal/judge/findings"
-	"redislocklab/simulations/internal/model/trace"
 	"redislocklab/simulations/internal/simulator/oracle"
 	"redislocklab/simulations/internal/simulator/verdict"
 	"redislocklab/simulations/internal/simulator/world"
@@ -21,12 +20,13 @@ func (s *session) orphanExcuse(subject locks.Subject) oracle.OrphanExcuse {
 	return excuse
 }
 
-// playToExpiry adds the result of a race to f. A race ends as soon as a lost reply has left A's key behind, so it can't tell
-// whether a watchdog keeps that key. Before such a delay is excused, the race therefore runs again until the key has expired.
+// playToExpiry adds the result of a race to f. A race ends as soon as a lost reply has left A's key behind, which can hide a
+// watchdog that keeps the key, or a worse fault at a later command. Before such a delay is excused, the race therefore runs
+// again, past the delay and until the key has expired.
 func (s *session) playToExpiry(f findings.Finding, race races.Race, play func(races.Race) verdict.Report) findings.Finding {
 	found := f.With(play(race))
 	soFar := conclusion.Conclusion{Judged: s.results.Judged}
-	if s.traits.Renews == nil || race.Further() || !soFar.ExcusesLostReply(found) {
+	if race.Further() || !soFar.ExcusesLostReply(found) {
 		return found
 	}
 	longer := race
@@ -40,7 +40,7 @@ func (s *session) playToExpiry(f findings.Finding, race races.Race, play func(ra
 		}()
 		race.Story(w)
 	}
-	if again := f.With(play(longer)); again.Conflict().Conflict.Kind == trace.NeverExpires {
+	if again := f.With(play(longer)); again.Verdict == verdict.Broken || again.Verdict == verdict.NotJudged {
 		return again
 	}
 	return found

@@ -44,7 +44,8 @@ func TestSequencesInRealTime(t *testing.T) {
 			t.Skip(found.Reason)
 		}
 		promises := []oracle.Invariant{oracle.OwnerOnly, oracle.NoOrphan, oracle.Told}
-		return found, conclusion.Conclusion{Judged: findings.Judged{Promises: promises, OrphanExcuse: oracle.AfterFailedTryLock}, ServerRaces: []findings.Finding{found}}
+		judged := findings.Judged{Promises: promises, OrphanExcuse: oracle.AfterFailedTryLock}
+		return found, conclusion.Conclusion{Judged: judged, ServerRaces: []findings.Finding{found}}
 	}
 	var all sync.WaitGroup
 	defer all.Wait()

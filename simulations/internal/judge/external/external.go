@@ -98,8 +98,8 @@
 // miss an "unlock" that hangs only after a loss.
 //
 // In late-unlock, the network holds back a write of "unlock" until the same lock object has acquired the lock again. That
-// breaks a lock that reuses its owner token, including Redisson's, whose owner is the thread. A program that doesn't need these
-// six races in real time runs late-unlock in the simulation.
+// breaks a lock that reuses its owner token, including Redisson's, whose owner is the thread. Every program runs this race. It is
+// simulated, except in the two cases above, and unless the program has a watchdog or offers "lost".
 //
 // In failed-try, one process holds the lock, and another calls "try" while all its requests are lost. If "lock" starts a
 // watchdog, the race calls that too. If a call is still retrying after ten seconds, the result lists the race as not run.

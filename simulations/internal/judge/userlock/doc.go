@@ -60,7 +60,7 @@
 //
 // After a lost reply, the lock's key may stay until its TTL, even if the client has resent the command. The race lost-reply
 // then gets an asterisk. With PROMISES=no-orphan, a lock that has Lock must recover at once. A wait that leaves its key without
-// a lost reply is always BROKEN, and so is a watchdog that keeps such a lock's key after one.
+// a lost reply is always BROKEN. So is a lock that has Lock if its watchdog keeps renewing the key after a lost reply.
 //
 // A violation has one of these consequences, the worst first:
 //

@@ -34,7 +34,7 @@ const CrashHalf = "a crash blocks the lock for one TTL at most."
 const crashAndRelease = CrashHalf + " A process must release a lock that it no longer uses."
 
 const lostReplyHalf = "The lab's locks that can wait also promise that a lost reply does not lock out the process that sent " +
-	"the command. For your own lock, that is optional."
+	"the command. For your own lock, only PROMISES=no-orphan checks that."
 
 // meanings describe the promises that a lock can choose to make, in the order of the stages.
 var meanings = []struct {

@@ -127,7 +127,7 @@ func OfProblem(problem *bubble.Problem) Report {
 }
 
 // secondHalf explains why a lock can break no-orphan in a race, and keep it in every interleaving.
-const secondHalf = "The lost-reply half of no-orphan applies only to locks that can wait."
+const secondHalf = "Recovery from a lost reply is optional, but stages 4 and 5 promise it."
 
 // String draws the timeline in the language of the output. Below it is the promise that was broken, if one was.
 func (r Report) String() string {
