@@ -40,7 +40,7 @@ func (s *session) playToExpiry(f findings.Finding, race races.Race, play func(ra
 		}()
 		race.Story(w)
 	}
-	if again := f.With(play(longer)); again.Verdict == verdict.Broken || again.Verdict == verdict.NotJudged {
+	if again := f.With(play(longer)); soFar.IsViolation(again) || again.Verdict == verdict.NotJudged {
 		return again
 	}
 	return found
