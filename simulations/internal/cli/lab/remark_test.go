@@ -72,8 +72,11 @@ func TestReplayAndPageRepeatTheRemarkOfTheJudge(t *testing.T) {
 		edits []string
 		is    func(findings.Finding) bool
 	}{
-		"race":     {nil, func(f findings.Finding) bool { return f.Race != "" }},
-		"sequence": {append([]string{acquire, acceptsReadOnly}, withoutLock...), func(f findings.Finding) bool { return f.Sequences }},
+		"race": {nil, func(f findings.Finding) bool { return f.Race != "" }},
+		"sequence": {
+			append([]string{acquire, acceptsReadOnly}, withoutLock...),
+			func(f findings.Finding) bool { return f.Sequences },
+		},
 		"schedule": {
 			append([]string{release, "defer func() { l.token = \"\" }(); if l.token == \"\" { return nil }; " + release,
 				"return acquire.Run", "if l.token == \"\" { l.token = rand.Text() }; return acquire.Run"}, withoutLock...),
