@@ -65,8 +65,14 @@ func (p *limitedProgram) execute(ctx context.Context, call string) (result strin
 	case "unlock":
 		return "ok", p.unlock(ctx)
 	}
-	start := time.Now()
+	start, previous := time.Now(), p.token
+	if p.has("new tokens") { // otherwise, it fails late-unlock
+		p.token = p.withTime(rand.Text())
+	}
 	acquired, err := p.wait(ctx, ttl*time.Millisecond, start.Add(limit*time.Millisecond))
+	if p.has("new tokens") && !acquired {
+		p.token = previous
+	}
 	if acquired && (!p.held || time.Now().After(p.until)) {
 		p.until = start.Add(ttl * time.Millisecond)
 	}

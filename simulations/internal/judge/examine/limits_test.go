@@ -78,7 +78,7 @@ func TestStateOfEarlierRunsDecidesNothing(t *testing.T) {
 		{[]string{"gives up after a command"}, "", explorer.Bounds{Expiries: noExpiry}},
 	} {
 		conclude := func(t *testing.T, words string) conclusion.Conclusion {
-			lock := programWith(t, examine.LimitedPrefix+words)
+			lock := programWith(t, examine.LimitedPrefix+"new tokens; "+words)
 			lock.Bounds = test.bounds
 			return concludeLock(t, lock)
 		}
@@ -126,7 +126,7 @@ func TestProgramBeyondTheSimulation(t *testing.T) {
 func TestTimestampsThatDecideNothingAreSimulated(t *testing.T) {
 	testlevel.Long(t)
 	conclude := func(words string) conclusion.Conclusion {
-		lock := programWith(t, examine.LimitedPrefix+words)
+		lock := programWith(t, examine.LimitedPrefix+"new tokens; "+words)
 		lock.Bounds = explorer.Bounds{}
 		return concludeLock(t, lock)
 	}
@@ -239,7 +239,7 @@ func TestTextOfALockIsPrintable(t *testing.T) {
 func TestFatalOfTheLabIsNoExitOfTheLock(t *testing.T) {
 	testlevel.Long(t)
 	t.Parallel()
-	for _, lock := range []userlock.Lock{{Folder: "stage3_lua"}, programWith(t, examine.LimitedPrefix)} {
+	for _, lock := range []userlock.Lock{{Folder: "stage3_lua"}, programWith(t, examine.LimitedPrefix+"new tokens")} {
 		inRace, inExploration := lock, lock
 		inRace.Race, inExploration.Bounds.Actors = "no-such-race", 99
 		for message, lock := range map[string]userlock.Lock{"no-such-race": inRace, "use 1 to": inExploration} {

@@ -80,6 +80,7 @@ func TestLateUnlockRunsInRealTimeOnlyIfItMust(t *testing.T) {
 	realredis.Start(t) // skips the test if it is not installed
 	for words, realTime := range map[string]bool{"blpop": false, "trusts its timer": true} {
 		t.Run(words, func(t *testing.T) {
+			t.Parallel()
 			lock := programWith(t, examine.LimitedPrefix+words)
 			lock.Length, lock.Bounds.Faults = 1, 0
 			judged, _ := concludeLock(t, lock).Race(races.LateUnlock.Name)

@@ -2,6 +2,7 @@ package examine
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"os"
@@ -123,6 +124,8 @@ func (p *testProgram) try(ctx context.Context, ttl time.Duration) (acquired bool
 		p.attempts++
 	}
 	switch p.behaviour {
+	case "loads its script once", "loads its script at the first release": // these pass late-unlock too
+		p.token = rand.Text()
 	case "fixed lease":
 		ttl = 3 * time.Second
 	case "subscribes", "subscribes in vain":

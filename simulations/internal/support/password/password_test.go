@@ -118,7 +118,8 @@ func TestTheQueryOfTheVariableIsMaskedInAnyForm(t *testing.T) {
 func TestThePasswordIsMaskedInTheOtherPlace(t *testing.T) {
 	for _, secret := range append(oddSecrets, "a&b") {
 		for _, variable := range []string{
-			"redis://host:6379?password=" + url.QueryEscape(secret), fmt.Sprintf("redis://%s@host:6379", url.UserPassword("", secret)),
+			"redis://host:6379?password=" + url.QueryEscape(secret),
+			fmt.Sprintf("redis://%s@host:6379", url.UserPassword("", secret)),
 		} {
 			t.Setenv("REDIS_URL", variable)
 			for _, rebuilt := range []string{"redis://:%s@host:6379/9", "redis://host:6379?password=%s"} {
