@@ -19,11 +19,15 @@ type Lock struct {
 }
 
 func New(client redis.UniversalClient, name string) *Lock {
-	return &Lock{client: client, key: name, token: rand.Text()}
+	return &Lock{client: client, key: name}
 }
 
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	acquired, err := l.client.SetNX(ctx, l.key, l.token, ttl).Result()
+	token := rand.Text()
+	acquired, err := l.client.SetNX(ctx, l.key, token, ttl).Result()
+	if acquired {
+		l.token = token
+	}
 	if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) {
 		return true, nil
 	}

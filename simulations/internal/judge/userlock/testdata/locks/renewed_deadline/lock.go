@@ -30,31 +30,32 @@ type Lock struct {
 }
 
 func New(client redis.UniversalClient, name string) *Lock {
-	l := &Lock{rdb: client, key: "lock:" + name, token: rand.Text()}
+	l := &Lock{rdb: client, key: "lock:" + name}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
 	l.cancel()
 	return l
 }
 
-func (l *Lock) run(ctx context.Context, ttl time.Duration, how string) (bool, error) {
-	return acquire.Run(ctx, l.rdb, []string{l.key}, l.token, ttl.Milliseconds(), how).Bool()
+func (l *Lock) run(ctx context.Context, token string, ttl time.Duration, how string) (bool, error) {
+	return acquire.Run(ctx, l.rdb, []string{l.key}, token, ttl.Milliseconds(), how).Bool()
 }
 
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	sent := time.Now()
-	ok, err := l.run(ctx, ttl, "acquire")
+	token, sent := rand.Text(), time.Now()
+	ok, err := l.run(ctx, token, ttl, "acquire")
 	if !ok || err != nil {
 		return false, err
 	}
 	if time.Since(sent) >= ttl*9/10 { // the reply came too late
-		return false, release.Run(ctx, l.rdb, []string{l.key}, l.token).Err()
+		return false, release.Run(ctx, l.rdb, []string{l.key}, token).Err()
 	}
+	l.token = token
 	l.ctx, l.cancel = context.WithCancel(context.Background())
-	go l.renew(l.ctx, l.cancel, sent, ttl)
+	go l.renew(l.ctx, l.cancel, token, sent, ttl)
 	return true, nil
 }
 
-func (l *Lock) renew(ctx context.Context, lost context.CancelFunc, sent time.Time, ttl time.Duration) {
+func (l *Lock) renew(ctx context.Context, lost context.CancelFunc, token string, sent time.Time, ttl time.Duration) {
 	end := time.AfterFunc(time.Until(sent.Add(ttl*9/10)), lost)
 	defer end.Stop()
 	defer lost()
@@ -65,7 +66,7 @@ func (l *Lock) renew(ctx context.Context, lost context.CancelFunc, sent time.Tim
 		case <-time.After(ttl / 3):
 		}
 		now := time.Now()
-		ok, err := l.run(ctx, ttl, "renew")
+		ok, err := l.run(ctx, token, ttl, "renew")
 		if err != nil {
 			continue
 		}

@@ -19,13 +19,14 @@ type Lock struct {
 }
 
 func New(client redis.UniversalClient, name string) *Lock {
-	return &Lock{client: client, key: name, token: rand.Text()}
+	return &Lock{client: client, key: name}
 }
 
 func (l *Lock) TryLock(ctx context.Context, ttl time.Duration) (bool, error) {
-	acquired, err := l.client.SetNX(ctx, l.key, l.token, ttl).Result()
+	token := rand.Text()
+	acquired, err := l.client.SetNX(ctx, l.key, token, ttl).Result()
 	if acquired {
-		l.released = make(chan struct{})
+		l.token, l.released = token, make(chan struct{})
 	}
 	return acquired, err
 }
