@@ -147,6 +147,21 @@ func TestLateReleaseHasItsOwnGuidance(t *testing.T) {
 	require.Contains(t, strings.Join(c.GuidanceInMarkdown(), " "), "other violations")
 }
 
+func TestLateUnlockNamesTheRemedyForEachRelease(t *testing.T) {
+	for lock, stage := range map[string]string{"plain delete": "3", "looks, then deletes": "3", "token of the process": ""} {
+		found := resultOf(t, lock, "late-unlock", "")
+		require.Equal(t, verdict.Broken, found.Verdict, lock)
+		require.Equal(t, stage, conclusion.Conclusion{}.Solution(found), lock)
+		require.Equal(t, stage == "", strings.Contains(conclusion.Remark(found), "new owner token"), lock)
+	}
+}
+
+func TestLateUnlockHidesNoCommonerBug(t *testing.T) {
+	late, common := resultOf(t, "token of the process", "late-unlock", ""), resultOf(t, "watchdog; gives up", "long-work", "")
+	judged := findings.Judged{Promises: only(oracle.Exclusion), Findings: []findings.Finding{late, common}}
+	require.Equal(t, "long-work", conclusion.Of(judged, "mine", "mine", false).Violations[0].Race)
+}
+
 func TestLockThatNeverReloadsItsScriptFails(t *testing.T) {
 	found := resultOf(t, "loads its script once", "", "Seq:a1.try,a1.unlock,noscript,a1.try")
 	require.Equal(t, verdict.Broken, found.Verdict, found.Run)
