@@ -124,7 +124,7 @@ func TestExplorationsDoNotContradictRaces(t *testing.T) {
 			}
 			require.Equal(t, oracle.NoOrphan, run.Violation.Invariant, "%s on %s", race.Name, lock.Name)
 			require.Contains(t, explored, noOrphanMeans(), "%s on %s", race.Name, lock.Name)
-			require.Contains(t, oneLine(run.String()), "half of no-orphan applies only to locks that can wait", "%s on %s", race.Name, lock.Name)
+			require.Contains(t, oneLine(run.String()), "Recovery from a lost reply is optional", "%s on %s", race.Name, lock.Name)
 		}
 	}
 }
@@ -151,7 +151,7 @@ func TestNameOfNoOrphanSaysWhatIsChecked(t *testing.T) {
 }
 
 func TestStagesBeforeTheFourthOmitTheSecondHalf(t *testing.T) {
-	const secondHalf = `except lost replies|half|can wait also|不含响应丢失|部分|还保证`
+	const secondHalf = `except lost replies|is optional|can wait also|不含响应丢失|可以不保证|还保证`
 	inBothLanguages(t, func(t *testing.T, lab testLab) {
 		require.NotRegexp(t, secondHalf, lab.run(nil, "explore", "3"))
 		for _, stage := range simulations.Stages()[:3] {

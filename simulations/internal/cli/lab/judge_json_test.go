@@ -133,7 +133,7 @@ func (l *Lock) Lock(ctx context.Context, ttl time.Duration) error {
 		}},
 		"broken": {folder: "stage2_owner_token", faults: "0", status: exitStatus(1), check: func(r jsonResult) {
 			require.Equal(t, verdict.Broken, r.Verdict)
-			require.Equal(t, []oracle.Invariant{oracle.OwnerOnly}, r.Broken)
+			require.Equal(t, []oracle.Invariant{oracle.OwnerOnly, oracle.Exclusion}, r.Broken)
 			violation := r.Violations[0]
 			require.Equal(t, []any{conclusion.TwoHolders, "3"}, []any{r.Consequence, violation.Solution})
 			require.Equal(t, "A deleted the lock that B holds", violation.Text)

@@ -43,9 +43,10 @@ func TestReportLock(t *testing.T) {
 	}
 
 	broken := page("stage2_owner_token")
-	require.Equal(t, "stage2_owner_token: BROKEN: owner-only (two holders)", broken.Title)
+	require.Equal(t, "stage2_owner_token: BROKEN: owner-only, exclusion (two holders)", broken.Title)
 	require.Contains(t, strings.Join(broken.Summary, "\n"), "make stage3")
-	require.Len(t, broken.Highlights, 1)
+	require.Len(t, broken.Highlights, 2)
+	require.Equal(t, "late-unlock", broken.Highlights[1].Runs[0].Race)
 	require.Equal(t, "schedule=AAAtBA&lock=stage2_owner_token", broken.Highlights[0].Address())
 	require.Equal(t, "release", broken.Highlights[0].Runs[0].Functions()[0].Name)
 
